@@ -64,7 +64,7 @@ test('a class stops the cluster with a clicker, and sees the consequence before 
   const ticked = (await changes.jsonValue()).filter(({ marks }) => marks !== 'unchecked');
   expect(ticked).toMatchObject([{ marks: 'met', hasVerdict: false }]);
   expect(await ui.clockOf(page)).toBe(18);
-  await expect(ui.cardOf(page, 'B')).toContainText('Rejecting');
+  await expect(page.getByRole('img', { name: 'B: Rejects writes' })).toBeVisible();
   await expect(ui.dialogOf(page)).toHaveCount(0);
   await expectReadable(page);
   expect(smallTextIn(await measurePage(page), 18)).toEqual([]);

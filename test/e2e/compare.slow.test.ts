@@ -48,12 +48,12 @@ test('Compare after a kill shows Redis beside Valkey, and Back and Forward work'
 test('the keyboard moves both runs and changes the pair', async ({ page }) => {
   await page.goto(`./${linkOf(TIMEOUTS)}`);
   await expect(side(page, 1)).toContainText('A/1 New master');
-  await expect(side(page, 2)).toContainText('A/1 Replica of A');
+  await expect(side(page, 2)).toContainText('A/1 Replica');
   await expectAccessible(page);
   await page.keyboard.press('Space');
   await expect(side(page, 2)).toContainText('A/1 New master');
   await page.keyboard.press('Home');
-  await expect(side(page, 1)).toContainText('A/1 Replica of A');
+  await expect(side(page, 1)).toContainText('A/1 Replica');
   await page
     .getByRole('textbox', { name: t('compare.otherSetting') })
     .fill('dual-channel-replication-enabled yes');

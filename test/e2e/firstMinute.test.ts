@@ -21,7 +21,9 @@ test('by keyboard, four presses lose a write and read (nil)', async ({ page }) =
   await expect(ui.nodeOf(page, 'B')).toContainText('killed');
 });
 
-test('typing in the You box triggers no shortcut, and the box can be cleared', async ({ page }) => {
+test('typing in the command box triggers no shortcut, and the box can be cleared', async ({
+  page,
+}) => {
   await ui.openCluster(page);
   const input = page.getByRole('textbox', { name: t('you.command') });
   await input.pressSequentially('set k z\n');

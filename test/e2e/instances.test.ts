@@ -32,7 +32,7 @@ test.describe(() => {
     await expect(ui.bandsOf(page)).toHaveCount(2);
 
     await ui.instancesOf(page).first().press('Shift+ArrowDown');
-    await expect(ui.bandsOf(page).first()).toContainText(/no clients.*: A$/);
+    await expect(ui.bandsOf(page).last()).toContainText(/no clients.*: A$/);
   });
 
   test('a proposed partition shows the clients’ sides, and Escape or Enter ends it', async ({
@@ -71,7 +71,7 @@ test.describe(() => {
     await ui.type(page, 'SET user:1 x');
     await ui.play(page);
 
-    await expect(ui.slotPinOf(page)).toContainText('10778');
+    await expect(page.getByTestId('lane-slots').nth(1).getByTestId('lane-pin')).toBeVisible();
     await expect(ui.storedKeysOf(ui.cardOf(page, 'B/1'))).toHaveText('user:1 x');
   });
 });

@@ -13,7 +13,7 @@ test.use({ openDocks: [] });
 
 /** The browser computes the visible share of a card at a fractional position as 0.9999998. */
 const WHOLE = 0.99999;
-const CHARTS = ['slot-ownership', 'node-card', 'player'];
+const CHARTS = ['clients', 'node-card', 'player'];
 const DESKTOPS = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },

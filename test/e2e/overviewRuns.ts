@@ -33,7 +33,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'three',
     inputs: KILL_A,
     moments: [
-      { atS: 13, shows: { 'slot-ownership': joined(ALL_SERVED, /.*/, '0–5460') } },
+      { atS: 13, shows: { picture: joined('0–5460', /.*/, ALL_SERVED) } },
       {
         atS: 15,
         shows: {
@@ -68,7 +68,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 14,
         shows: {
           ledger: /at risk/,
-          'slot-ownership': like('cards.contested_other', { count: 5461 }),
+          picture: like('cards.contested_other', { count: 5461 }),
         },
       },
       { atS: 25, shows: { ledger: /\d+ writes lost/ } },
@@ -91,7 +91,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     scenario: 'grow',
     choice: 1,
     moments: [
-      { atS: 15, shows: { 'slot-ownership': ALL_SERVED } },
+      { atS: 15, shows: { picture: ALL_SERVED } },
       { atS: 19, shows: { picture: /\d+( of |\/)\d+ (slots|keys)/ } },
     ],
   },

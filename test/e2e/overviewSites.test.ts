@@ -7,24 +7,21 @@ import * as ui from './ui.ts';
 
 test.use({ openDocks: [], reducedMotion: 'reduce' });
 
-test('a site’s name opens its menu, and the cards keep their arrangement when it is isolated', async ({
+test('a site’s name opens its menu, and the sites keep their order when it is isolated', async ({
   page,
 }) => {
   await ui.openPage(page, applicationLink(runOf([], 'masters 5; sites 2').setup, 5, []));
   await expect.poll(() => ui.clockOf(page)).toBe(5);
   const site = ui.bandsOf(page).filter({ hasText: 'Site 2' });
   await site.getByRole('button', { name: 'Site 2' }).click();
-  const before = await ui.cardOf(page, 'B').boundingBox();
   await ui.isolateSite2Item(page).click();
   await ui.confirmPartition(page);
 
-  await expect(site).toContainText(/Site 2 · Minority.*accepts writes/);
-  // The chips of the suspects and a new row of the timeline take a little of the picture's height.
-  const after = await ui.cardOf(page, 'B').boundingBox();
-  expect(Math.hypot(after!.x - before!.x, after!.y - before!.y)).toBeLessThan(before!.height / 2);
+  await expect(site).toContainText(/Site 2 · Minority · 2 of 5/);
+  expect((await ui.centreOf(page, 'B')).x).toBeGreaterThan((await ui.centreOf(page, 'B/1')).x);
   await expect(ui.cardOf(page, 'B')).not.toContainText('Site');
   await ui.play(page);
-  await expect(site).toContainText('not writable');
+  await expect(page.locator('[data-lane="1"]').last()).toHaveAttribute('data-state', 'rejecting');
 });
 
 test('the phases have the marks of suspicion, FAIL and the votes', async ({ page }) => {

@@ -17,7 +17,7 @@ test('the mark of a one-way cut stays under the pointer, and opens its link in t
   await ui.openPaused(page, 'three', 4.5, [CUT_A_TO_B]);
   const mark = page.getByRole('button', { name: 'B: cannot receive from A' });
   await expect(page.getByRole('button', { name: 'A: cannot send to B' })).toBeVisible();
-  await expect(page.locator('[data-arrow^="peer"]')).toHaveCount(0);
+  await expect(page.locator('[data-arrow="peer 0 1"]')).toHaveCount(1);
   await ui.waitForCards(page);
   const before = await mark.boundingBox();
 

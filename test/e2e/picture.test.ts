@@ -21,7 +21,7 @@ async function drag(page: Page, name: string, to: () => Promise<ui.Point>): Prom
   await page.mouse.down();
   const { x, y } = await to();
   await page.mouse.move(x, y, { steps: 5 });
-  await expect(page.getByText('Drop here to partition the network')).toBeVisible();
+  await expect(page.getByText('Drop here to cut it off')).toHaveCount(2);
   await page.mouse.up();
 }
 
@@ -37,27 +37,28 @@ test('a card offers the actions that apply to its node', async ({ page }) => {
   expect((await axeOf(page).include('[data-testid="picture"]').analyze()).violations).toEqual([]);
 
   await ui.cardOf(page, 'B').getByRole('button', { name: 'Pause B' }).click();
-  await expect(ui.cardOf(page, 'B')).toContainText('paused');
+  await expect(ui.cardOf(page, 'B')).toContainText('Paused');
   await ui.cardOf(page, 'B').getByRole('button', { name: 'Resume B' }).click();
   await ui.cardOf(page, 'B').getByRole('button', { name: 'Kill B' }).click();
-  await expect(ui.cardOf(page, 'B')).toContainText('× killed');
+  await expect(ui.cardOf(page, 'B')).toContainText('Killed');
   await expect(await actionsOf(page, 'B')).toHaveText(['Restart']);
   await ui.cardOf(page, 'B').getByRole('button', { name: 'Restart B' }).click();
   await expect(ui.cardOf(page, 'B')).not.toContainText('killed');
 
   await (await actionsOf(page, 'C')).getByText('Isolate').click();
   await ui.confirmPartition(page);
-  await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 masters: C$/);
+  await expect(ui.bandsOf(page).last()).toHaveText(/^Minority · 1 of 3( masters)? : C$/);
   await page.getByRole('button', { name: 'Network partition: heal it' }).click();
   await expect(ui.bandsOf(page)).toHaveCount(0);
 });
 
-test('dragging cards across the line makes a partition, changes it and heals it', async ({
+test('dragging a card to the edge opens a gap, and dragging cards across it changes and heals it', async ({
   page,
 }) => {
   await ui.openCluster(page);
 
-  await drag(page, 'A', () => middleOf(ui.slotBarOf(page)));
+  await drag(page, 'A', async () => ({ ...(await ui.centreOf(page, 'A')), x: 10 }));
+  await ui.confirmPartition(page);
   await expect(ui.bandsOf(page)).toHaveText([
     /^Minority.*: A$/,
     /^Majority.*: B, C, A\/1, B\/1, C\/1$/,
@@ -72,16 +73,17 @@ test('dragging cards across the line makes a partition, changes it and heals it'
   await expect(ui.bandsOf(page)).toHaveCount(0);
 });
 
-test('the keyboard moves nodes across the line too, and keeps its place', async ({ page }) => {
+test('the keyboard moves nodes across the gap too, and keeps its place', async ({ page }) => {
   await ui.openPaused(page, 'watched', 12);
   await ui.nodeOf(page, 'A').focus();
 
   await page.keyboard.press('Shift+ArrowUp');
-  await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 0 of 3: A$/);
+  await ui.confirmPartition(page);
+  await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 0 of 3.*: A$/);
   await expect(ui.nodeOf(page, 'A')).toBeFocused();
   await ui.nodeOf(page, 'S1').focus();
   await page.keyboard.press('Shift+ArrowUp');
-  await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 Sentinels: A, S1$/);
+  await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 1 of 3.*: A, S1$/);
   await page.keyboard.press('Shift+ArrowDown');
   await expect(ui.bandsOf(page).first()).toHaveText(/: A$/);
   await ui.nodeOf(page, 'A').focus();
@@ -102,28 +104,29 @@ async function watchGlides(page: Page): Promise<() => Promise<readonly string[]>
   return () => glides.evaluate((nodes) => [...nodes].toSorted());
 }
 
-const GLIDES = [
-  ['no-preference', ['0', '3']],
-  ['reduce', []],
-] as const;
+test('the votes reach the replica, which gets the crown in its own place, and then the clients’ line', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await ui.openAt(page, linkTo({ scenario: 'three', inputs: KILL_A }, 5), 5);
+  const place = await ui.centreOf(page, 'A/1');
+  const glides = await watchGlides(page);
+  await expect(page.locator('[data-lane="0"]')).toHaveAttribute('data-state', 'noMaster');
 
-for (const [reducedMotion, gliding] of GLIDES)
-  test(`the votes reach the replica, and only it and its master move, with motion “${reducedMotion}”`, async ({
-    page,
-  }) => {
-    await page.emulateMedia({ reducedMotion });
-    await ui.openAt(page, linkTo({ scenario: 'three', inputs: KILL_A }, 5), 5);
-    const [top, other] = [await ui.centreOf(page, 'A'), await ui.centreOf(page, 'B/1')];
-    const glides = await watchGlides(page);
+  await ui.runUntil(page, 'promotion');
 
-    await ui.runUntil(page, 'promotion');
+  await expect(ui.cardOf(page, 'A/1')).toContainText('New master');
+  await expect(ui.cardOf(page, 'A/1').locator('[data-glyph="crown"]')).toBeVisible();
+  await expect(page.locator('[data-arrow^="vote"][data-arrow$=" 3"]')).toHaveCount(2);
+  await expect(ui.slotMapOf(page).locator('[data-stale]')).toHaveText('A');
 
-    await expect.poll(() => ui.centreOf(page, 'A/1')).toEqual(top);
-    await expect(ui.cardOf(page, 'A/1')).toContainText('New master');
-    await expect(page.locator('[data-arrow^="vote"][data-arrow$=" 3"]')).toHaveCount(2);
-    expect(await ui.centreOf(page, 'B/1')).toEqual(other);
-    expect(await glides()).toEqual(gliding);
-  });
+  await ui.play(page);
+
+  await expect(ui.slotMapOf(page).locator('b')).toHaveText(['A/1', 'B', 'C']);
+  await expect(page.locator('[data-arrow="client -1 3"]')).toBeAttached();
+  expect(await ui.centreOf(page, 'A/1')).toEqual(place);
+  expect(await glides()).toEqual([]);
+});
 
 /** Runs in the page. Returns where an arrow has the centre of a dot, in percent of its length. */
 function findFirstDot(path: SVGPathElement): number | undefined {
@@ -168,14 +171,14 @@ test('the replica of a plain master that is down can be promoted from the bar', 
   await ui.play(page);
 
   await expect(ui.cardOf(page, 'A/1')).toHaveAttribute('data-look', 'master');
-  await expect(ui.cardOf(page, 'A')).toContainText('Replaced master');
+  await expect(ui.cardOf(page, 'A')).toContainText('Was master');
 });
 
-test('a small card has one button, which opens its menu', async ({ page }) => {
+test('a small card has Kill and a button that opens its menu', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await ui.openCluster(page);
-  await expect(await actionsOf(page, 'C/1')).toHaveCount(0);
-  await ui.cardOf(page, 'C/1').getByRole('toolbar').getByRole('button').click();
+  await expect(await actionsOf(page, 'C/1')).toHaveText(['Kill']);
+  await ui.cardOf(page, 'C/1').getByRole('button', { name: 'Actions on C/1' }).click();
   await ui.killItem(page).click();
 
   await expect(ui.cardOf(page, 'C/1')).toContainText('killed');
@@ -194,17 +197,23 @@ test('in a short window the timeline collapses, and still has the phases', async
   await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
 });
 
-test('thirty nodes are small cards, with rings and a meter', async ({ page }) => {
+test('thirty nodes have thin lanes, with timers and a meter, and a selection enlarges its lane', async ({
+  page,
+}) => {
   const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
-  await ui.openPage(page, linkTo({ scenario: 'ten', inputs }, 6.4));
+  await ui.openPage(page, linkTo({ scenario: 'ten', inputs }, 6.2));
 
   await expect(ui.cardsOf(page)).toHaveCount(30);
   await expect(page.getByRole('img', { name: /^(No reply from|Suspects|Sees) H/ })).toHaveCount(9);
   await expect(page.getByTestId('meter').first()).toContainText(/needs 6/);
-  await expect(page.locator('[data-arrow^="client"]')).toHaveCount(1);
+  await expect(page.locator('[data-arrow^="client"]')).toHaveCount(10);
+
+  await ui.clickNode(page, 'H');
+
+  await expect(ui.cardsOf(page).locator('[data-bars]')).toHaveCount(3);
 });
 
-test('a drawn line sets the bands’ orientation and order, and lets the user place the clients', async ({
+test('a drawn line divides lanes or columns, and lets the user place the clients', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -227,15 +236,14 @@ test('a drawn line sets the bands’ orientation and order, and lets the user pl
     await ui.confirmPartition(page);
   };
 
-  await draw({ x: c.x - 100, y: c.y }, { x: c.x - 100, y: replica.y });
+  await draw({ x: c.x, y: (b.y + c.y) / 2 }, { x: replica.x, y: (b.y + c.y) / 2 });
   await expect(ui.bandsOf(page)).toHaveText([/: A, B, A\/1, B\/1$/, /no clients.*: C, C\/1$/]);
-  await expect(page.locator('[data-upright]')).toHaveCount(1);
+  await expect(page.getByTestId('gap')).toHaveCount(1);
   await page.keyboard.press('h');
   await expect(ui.bandsOf(page)).toHaveCount(0);
 
-  await draw({ x: b.x, y: c.y + 70 }, { x: c.x, y: c.y + 70 });
+  await draw({ x: c.x + 200, y: b.y }, { x: c.x + 200, y: c.y });
   await expect(ui.bandsOf(page)).toHaveText([/: A, B, C$/, /no clients.*: A\/1, B\/1, C\/1$/]);
-  await expect(page.locator('[data-upright]')).toHaveCount(0);
 });
 
 test('an embedded run has the picture, with or without the panel `overview`', async ({ page }) => {
@@ -243,7 +251,7 @@ test('an embedded run has the picture, with or without the panel `overview`', as
     await page.goto(`./?${query}#${linkTo({ scenario: 'three' }, 4)}`);
 
     await expect(ui.cardsOf(page)).toHaveCount(6);
-    await expect(ui.slotBarOf(page)).toBeVisible();
+    await expect(ui.slotMapOf(page)).toBeVisible();
     await expect(ui.replicationLagOf(page)).toHaveCount(3);
     await expect(ui.timelineOf(page)).toHaveCount(query === 'embed' ? 0 : 1);
   }
@@ -252,7 +260,7 @@ test('an embedded run has the picture, with or without the panel `overview`', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a tap offers a card’s menu, whose kill moves no control, and another tap shows the delay’s slider', async ({
+  test('a tap offers Kill, which moves no control, and another tap shows the delay’s slider', async ({
     page,
   }) => {
     await ui.openCluster(page);
@@ -260,8 +268,7 @@ test.describe('on a phone', () => {
     const place = await menu.boundingBox();
 
     await ui.cardOf(page, 'A').tap({ position: { x: 20, y: 12 } });
-    await ui.cardOf(page, 'A').getByRole('button', { name: 'Actions on A' }).tap();
-    await ui.killItem(page).tap();
+    await ui.cardOf(page, 'A').getByRole('button', { name: 'Kill A' }).tap();
     await ui.runUntil(page, 'promotion');
 
     await expect(ui.cardOf(page, 'A')).toContainText('killed');

@@ -14,6 +14,7 @@ async function chooseInMenu(page: Page, node: string, ...items: readonly string[
 
 /** A point on the slot bar shortly before the end of A's range. */
 async function endOfFirstRange(page: Page): Promise<ui.Point> {
+  await ui.showSlotBar(page);
   await expect(page.locator('[data-slot-drag]')).toBeAttached();
   const { x = 0, y = 0, width = 0 } = (await ui.slotBarOf(page).boundingBox()) ?? {};
   return { x: x + width * 0.325, y: y + 10 };

@@ -77,7 +77,7 @@ test('a square rewinds to its write, with the pointer and with the keyboard', as
 
   await pile.getByRole('button').click({ position: { x: width * 0.65, y: height - 3 } });
 
-  await expect(pile).toHaveAttribute('data-count', '7');
+  await expect(pile).toHaveAttribute('data-count', '8');
   await expect(pile).toContainText(/SET key:\d+/);
   await expect(page.getByTestId('slot-note')).toContainText(/“key:\d+” .*slot \d+/);
 
@@ -108,9 +108,7 @@ test('a paused replica keeps its growing figure', async ({ page }) => {
   const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;
   await ui.openPage(page, linkTo({ scenario: 'three', inputs }, 10));
 
-  await expect(pileOf(page, 'A/1')).toContainText(
-    /2\d\d writes not yet on A\/1 · Lag (4\.9\d|5)\ss/,
-  );
+  await expect(pileOf(page, 'A/1')).toContainText(/2\d\d writes behind · Lag (4\.9\d|5)\ss/);
   const plot = ui.cardOf(page, 'A/1').locator('[data-part]');
   await plot.hover();
   await expect(plot).toHaveAttribute('title', /scale of 0 to 5\ss/);

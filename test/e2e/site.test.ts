@@ -176,7 +176,7 @@ test('without JavaScript and in print, a figure is its last picture with its cap
 
   for (const one of [plain, page]) {
     const figure = one.locator('figure#replication-delay');
-    await expect(ui.cardsOf(figure).filter({ visible: true })).toContainText(['killed', 'A/1']);
+    await expect(ui.cardsOf(figure).filter({ visible: true })).toContainText(['Killed', 'A/1']);
     await expect(
       figure.getByRole('img', { name: /^2 writes that A acknowledged are lost/ }),
     ).toBeVisible();

@@ -61,6 +61,7 @@ test('the Overview’s slot bar lists its keys, and marks the slot of a typed ke
 }) => {
   const { setup, inputs } = runOf(['3 B> SET a{user:1} 1'], '');
   await ui.openAt(page, applicationLink(setup, 5, inputs), 5);
+  await ui.showSlotBar(page);
   const bar = page.getByRole('button', { name: t('cards.exploreSlots') });
   const popover = page.getByRole('dialog', { name: t('cards.slots') });
   const { x = 0, y = 0, width = 0, height = 0 } = (await bar.boundingBox()) ?? {};

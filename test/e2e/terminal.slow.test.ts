@@ -123,5 +123,5 @@ test("an operation's script runs in the terminal, which offers its manual step",
   await page.getByRole('button', { name: 'Configure the clients and continue' }).click();
 
   await ui.expectOutput(ui.terminalOf(page, 2), /The script has finished\.\n$/);
-  await expect(ui.cardOf(page, 'S1')).toContainText('Sees A as up');
+  await expect(page.locator('[data-state="up"] > [data-arrow^="monitor"]').first()).toBeAttached();
 });

@@ -35,7 +35,7 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
 
   await ui.openPage(page);
   await button('Follow one write').click();
-  await expect(ui.ownClientOf(page)).toContainText(named('You'));
+  await expect(ui.ownClientOf(page)).toBeVisible();
   for (const name of ['Send SET name Ada', 'Kill B now', 'Send GET name'])
     await button(name).click();
   await expect(ui.headlineOf(page)).toContainText('(nil)');

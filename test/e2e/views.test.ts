@@ -25,7 +25,7 @@ test.use({
 const FAILOVER = pausedRun('rate 20', ['3 B> XADD {c}orders 7-1 item tea', '5 kill A'], 12);
 
 testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
-  ['overview', ui.tab('Overview'), /0–5460 A\/1, taken from A.*A\/1 New master/],
+  ['overview', ui.tab('Overview'), /0–5460.*A\/1 B C.*A\/1 New master/],
   ['timeline', ui.timelineOf, /A killed.*Writes resume, \+3\.97 s.*Detection 2\.02 s/],
   [
     'shards',
@@ -104,7 +104,7 @@ testViews('the dialogs describe the open run', FAILOVER, [
   [
     'HelpDialog',
     ui.dialog(t('topbar.help')),
-    /simulates Redis 7\.0\.15.*A master has the colour of its slots/,
+    /simulates Redis 7\.0\.15.*Each node knows only what it has learned/,
   ],
   [
     'FidelityDialog',

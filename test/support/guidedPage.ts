@@ -1,4 +1,4 @@
-/** The page's stores on a real host, for tests of the *You* box and of the guides in the headline. */
+/** The page's stores on a real host, for tests of the command box and of the guides in the headline. */
 import { withServer } from '../../src/model/formats/setup/withServer.ts';
 import type {
   FirstMinuteMove,

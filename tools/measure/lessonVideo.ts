@@ -21,7 +21,6 @@ export const FAILOVER_LESSON = {
   goal: { event: 'failover.won' },
   steps: [
     {
-      shows: ['slots', 'clients', 'writes', 'opinions', 'timeline'],
       text: 'Replicas lag by 200 ms.',
     },
     { moment: { kind: 'fault', subject: 'A', nth: 1 }, text: 'Master A is killed.' },

@@ -4,7 +4,7 @@ const TITLE = 'Slotscope: break a Redis Cluster in your browser';
 const DESCRIPTION =
   'Kill a master or partition the network, and watch slots, replication lag and failover in a simulated Redis.';
 const IMAGE_TEXT =
-  'Three masters below a bar of hash slots. One has been killed, and its unreplicated writes are lost.';
+  'Three shards as lanes. One master has been killed, and its unreplicated writes are lost.';
 
 /**
  * A Vite plugin that adds a link preview to the front page, and so to every shared run. Without `--url`,

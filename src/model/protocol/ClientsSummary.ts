@@ -52,6 +52,8 @@ export interface TrafficSecond {
 
 /** One of the machines on which the clients and the application run. */
 export interface InstanceSummary {
+  /** The number of simulated clients on it. */
+  readonly clients: number;
   readonly pausedSinceUs: number | null;
   /** Present while the instance is down because its site has no power. It is not paused then. */
   readonly poweredOffSinceUs?: number;

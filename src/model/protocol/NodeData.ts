@@ -24,6 +24,8 @@ export interface NodeData {
    * had when it stopped, lack some of them, have no keys, or do not exist. Null for a running node.
    */
   readonly files: 'complete' | 'older' | 'empty' | 'none' | null;
+  /** For a node that is not running, about how many keys its data files have. */
+  readonly fileKeys?: number;
   /** The directives whose value from CONFIG SET the running node lost when it restarted, if any. */
   readonly discardedConfig?: readonly string[];
 }

@@ -9,8 +9,7 @@ import { TAKEOVER } from '../../../src/content/lessons/failover/takeover.ts';
 import { WHO_DECIDES } from '../../../src/content/lessons/sentinel/whoDecides.ts';
 import { withheldAt } from '../../../src/content/lessons/withheld.ts';
 import { TraceList } from '../../../src/page/store/trace.ts';
-import { shapesOf } from '../../../src/page/views/picture/cards/arrangeCards.ts';
-import { arrangeStaged } from '../../../src/page/views/picture/cards/arrangeStaged.ts';
+import { arrangeAll, shapesOf } from '../../../src/page/views/picture/cards/arrangeCards.ts';
 import type { CardsModel } from '../../../src/page/views/picture/cards/CardsModel.ts';
 import { fitCard, paddingOf } from '../../../src/page/views/picture/cards/fitCard.ts';
 import { placeLabels } from '../../../src/page/views/picture/cards/placeLabels.ts';
@@ -87,7 +86,7 @@ const PHONE = { widthPx: 390, heightPx: 572, basePx: 14, leastPx: 12 };
 
 function layoutOnPhone(model: CardsModel, language: string) {
   const fit = fitIn(language);
-  const layout = arrangeStaged(shapesOf(model, fit), PHONE).layout;
+  const layout = arrangeAll(shapesOf(model, fit), PHONE).layout;
   return { fit, layout };
 }
 
@@ -98,7 +97,7 @@ test.each(['en', 'zh-CN'])('on a phone, the MOVED redirect has a label in %s', a
   const labels = placeLabels(
     model.links,
     layout,
-    new Router(layout, { sources: [], sentinels: [], occupied: [] }),
+    new Router(layout, { sources: [], outlets: [], occupied: [] }),
     fit,
   );
 
@@ -114,11 +113,14 @@ test.each([
 
   for (const name of ['A/1', 'A/2']) {
     const card = cardNamed(model, name);
-    const place = layout.cards.find(({ node }) => node === card.node) ?? { width: 0, lines: 0 };
-    const width = place.width - 2 * paddingOf(place.width) - 0.2;
-    const texts = fitCard(card, place, null, fit).lines.flatMap((line) =>
-      line.kind === 'text' ? fit.all([line.phrase], width) : [],
-    );
+    const place = layout.cards.find(({ node }) => node === card.node)!;
+    const width = place.width - 2 * paddingOf(place.width);
+    const texts = fitCard(
+      card,
+      place,
+      { machine: null, isStaged: true, hasMeter: false },
+      fit,
+    ).lines.flatMap((line) => (line.kind === 'text' ? fit.all([line.phrase], width) : []));
     expect(texts.join(' ')).toMatch(expected);
   }
 });

@@ -12,6 +12,7 @@ export const bandsOf = byTestId('band');
 export const clientsOf = byTestId('clients');
 export const instancesOf = byTestId('instance');
 export const slotBarOf = byTestId('slot-ownership');
+export const slotMapOf = byTestId('slot-map');
 export const storedKeysOf = byTestId('stored-key');
 export const replicationLagOf = byTestId('replication-lag');
 export const lostPileOfA = bySelector('[data-pile="lost A"]');
@@ -55,6 +56,13 @@ export async function clickNode(
   if ((await card.getAttribute('data-card')) === null) await page.mouse.click(x, y, { button });
   else await card.click({ button, position: { x: 20, y: 12 } });
   await expect(nodeOf(page, name)).toHaveAttribute('aria-pressed', 'true');
+}
+
+/** Shows the bar of the slots' owners, which the clients' map opens. */
+export async function showSlotBar(page: Page): Promise<void> {
+  await slotMapOf(page).first().click();
+  await expect(slotBarOf(page)).toBeVisible();
+  await waitForCards(page);
 }
 
 /** Clicks an arrow where no other arrow covers it. Its name is its kind and its two node numbers. */

@@ -279,7 +279,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
     'picture/faults',
   ],
   'picture/large': ['picture', 'picture/packets'],
-  'picture/legend': ['picture/cards', 'picture/mesh'],
+  'picture/legend': ['picture', 'picture/cards', 'picture/mesh'],
   'picture/migration': ['picture/diagram'],
   'picture/mesh': ['picture', 'picture/cards', 'picture/faults'],
   'tabs/gossip': ['picture/cards', 'picture/mesh'],

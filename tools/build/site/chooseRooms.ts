@@ -1,11 +1,13 @@
 /** Chooses a height at which every step of a figure can be read. */
-import { isPhoneRoom, type Room } from '../../../src/page/charts/cards/layoutCards.ts';
-import { isComplete } from '../../../src/page/charts/cards/layoutStaged.ts';
+import { isComplete, type Room } from '../../../src/page/charts/lanes/layoutLanes.ts';
 import { translatorFor } from '../../../src/text/i18n/translate.ts';
 import type { FigureRooms } from '../../../src/page/site/figure/FigurePicture.tsx';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../../../src/page/site/words.ts';
-import { shapesOf, type Shapes } from '../../../src/page/views/picture/cards/arrangeCards.ts';
-import { arrangeStaged } from '../../../src/page/views/picture/cards/arrangeStaged.ts';
+import {
+  arrangeAll,
+  shapesOf,
+  type Shapes,
+} from '../../../src/page/views/picture/cards/arrangeCards.ts';
 import type { CardsModel } from '../../../src/page/views/picture/cards/CardsModel.ts';
 import { fitWith } from '../../../src/page/views/picture/cards/useFit.ts';
 import type { PlayedStep } from './playFigure.ts';
@@ -53,12 +55,7 @@ export function fitsIn(room: Room, model: CardsModel, language: SiteLanguage): b
 }
 
 function shapesFit(shapes: Shapes, room: Room): boolean {
-  const { layout } = arrangeStaged(shapes, room);
-  const columnOf = (node: number) => layout.cards.find((card) => card.node === node)?.x;
-  // In a second column, a Sentinel's monitoring line and its votes would share one narrow gap.
-  const isClear =
-    isPhoneRoom(room) ||
-    shapes.plain.bands.every(({ sentinels }) => new Set(sentinels.map(columnOf)).size <= 1);
+  const { layout } = arrangeAll(shapes, room);
   const fits = layout.height * layout.fontPx <= room.heightPx + 0.5;
-  return fits && isClear && isComplete(shapes.plain, layout);
+  return fits && isComplete(shapes.plain, layout);
 }

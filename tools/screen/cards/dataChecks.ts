@@ -99,6 +99,8 @@ const isIrreplaceable = ({ run, node }: CardClaim): Verdict => wrongExposure(run
 export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.keys': ({ now, node, params }) =>
     differs(params['count'], now.keyCount(node), 'its key count'),
+  'cards.epoch': ({ now, node, params }) =>
+    differs(params['epoch'], now.myself(node)?.epoch, 'its epoch in CLUSTER NODES'),
   'cards.lost': countsOwn('lost'),
   'cards.atRisk': countsOwn('atRisk'),
   'cards.files_complete': hasFiles((had, saved) => saved === had),

@@ -25,6 +25,7 @@ import {
 import { DATA_CHECKS } from './dataChecks.ts';
 import { judgeCuts } from './judgeCuts.ts';
 import { judgeDrawnMarks } from './judgeDrawnMarks.ts';
+import { judgeLanes } from './judgeLanes.ts';
 import { MARK_TEXT_CHECKS } from './markTextChecks.ts';
 import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OPINION_CHECKS } from './opinionChecks.ts';
@@ -45,6 +46,7 @@ export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgem
   return [
     ...judgeDrawnMarks(model, marks, now),
     ...judgeCuts(model, now),
+    ...judgeLanes(model, now),
     ...model.cards.flatMap((card) => judgeCard(card, model, marks, run)),
     ...placedPhrases(model).map(([{ key, params }, place]) => {
       const named = now.nodeNamed(params['name']);
@@ -77,10 +79,8 @@ export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgem
   ];
 }
 
-/** A meter's text is left out, because it is judged with its meter. */
 export function phrasesOfCard({ role, badges, lines, ring }: Card): readonly Phrase[] {
   const ofLines = lines.flatMap((line) => {
-    if (line.kind === 'meter') return [];
     return line.kind === 'lag' && line.detail !== null ? [line.phrase, line.detail] : line.phrase;
   });
   return [role, ...badges, ...ofLines, ...(ring ? [ring.says] : [])];
@@ -209,6 +209,11 @@ const LINK_CHECKS: Checks<
     ),
   peer: ({ now, from, to, state }) =>
     differs(state === 'broken', now.drops(from, to), '"packets are dropped"'),
+  heartbeat: ({ now, from, to }) =>
+    unless(
+      [from, to].every((node) => now.isRunning(node) && now.isMaster(node)),
+      'one of them is no running master',
+    ),
   migration: ({ run, now, from, to }) =>
     unless(
       now

@@ -1,7 +1,6 @@
-/** Checks for the phrases about nodes that join or leave, and about slots that move. */
+/** Checks for the phrases about nodes that join or leave. */
 import { listNewNodes } from '../../../src/model/protocol/operationNodes.ts';
-import { isMoveRequested, listUnended } from '../evidence/operations.ts';
-import { countSlots } from '../evidence/replies.ts';
+import { listUnended } from '../evidence/operations.ts';
 import { differs, unless, type Checks, type Verdict } from '../Judgement.ts';
 import type { CardClaim } from './CardClaim.ts';
 
@@ -21,8 +20,6 @@ function wrongMaster({ run, now, node, named }: CardClaim): Verdict {
   );
 }
 
-const NO_MOVE = 'no slots are being moved between them';
-
 export const OPERATION_CHECKS: Checks<CardClaim> = {
   'cards.role_joining': isJoining,
   'cards.role_joiningReplica': (claim) => isJoining(claim) ?? wrongMaster(claim),
@@ -31,13 +28,4 @@ export const OPERATION_CHECKS: Checks<CardClaim> = {
       listUnended(run).some((one) => one.kind === 'remove' && one.nodes.includes(node)),
       'no operation is removing it',
     ),
-  'cards.slotsAndKeys': ({ now, node, params }) =>
-    differs(
-      String(params['slots']).replaceAll(/\D/g, ''),
-      countSlots(now.myself(node)?.slots ?? []),
-      'the number in CLUSTER NODES',
-    ) ?? differs(params['count'], now.keyCount(node), 'its key count'),
-  'cards.sendingTo': ({ run, node, named }) => unless(isMoveRequested(run, node, named), NO_MOVE),
-  'cards.receivingFrom': ({ run, node, named }) =>
-    unless(isMoveRequested(run, named, node), NO_MOVE),
 };

@@ -25,7 +25,7 @@ export interface FirstMinuteScene {
 
 /** The action of a button in the lesson. */
 export type FirstMinuteMove =
-  /** `write` sends the text of the *You* box instead, if there is any. */
+  /** `write` sends the text of the command box instead, if there is any. */
   | { readonly kind: 'write' | 'send'; readonly argv: readonly string[]; readonly node?: NodeIndex }
   | { readonly kind: 'kill'; readonly nodes: readonly NodeIndex[] }
   | { readonly kind: 'isolate' | 'promote'; readonly node: NodeIndex }

@@ -50,7 +50,7 @@ export function ActionArea({ challenge }: { readonly challenge: ActionChallenge 
         style={{ '--rows': rows } as CSSProperties}
       >
         <Boundary>
-          <RunPicture isCompact={hasTerminal} />
+          <RunPicture />
         </Boundary>
       </div>
       {hasTerminal && <NodeTools />}

@@ -1,21 +1,22 @@
-/** The input and the result of laying out the card picture. */
-import type { Box } from './Box.ts';
+/** The input and the result of laying out the picture. The input names no role, so no failover moves a node. */
+import { rightOf, type Box } from './Box.ts';
 
-export interface StackedCard {
+export interface LaneMember {
   readonly node: number;
-  /** The node's master if it is in the same stack, and otherwise -1. */
-  readonly parent: number;
-  readonly isMaster: boolean;
+  /** 0 for the shard's first node, 1 for its other nodes, and more along a chain of replicas. */
+  readonly depth: number;
 }
 
-/** The nodes of one shard within one band. The current master comes first. */
-export type CardStack = readonly StackedCard[];
+export interface LaneShape {
+  readonly shard: number;
+  readonly members: readonly LaneMember[];
+}
 
+/** A column of the picture: a site, a machine or a side of a partition. */
 export interface BandShape {
-  readonly stacks: readonly CardStack[];
-  readonly sentinels: readonly number[];
-  /** Set for the region of a site: its side of the partition, or 0. No line divides the regions of one side. */
-  readonly side?: number;
+  readonly nodes: readonly number[];
+  /** Its side of the partition, or 0. The columns of one side are neighbours. */
+  readonly side: number;
 }
 
 export interface ClientShape {
@@ -24,31 +25,29 @@ export interface ClientShape {
   /** `you` is the box that sends a command, and `console` lists the commands of a lesson. */
   readonly kind: 'you' | 'console' | 'clients' | 'instance' | 'application';
   /** The only side of the partition that the client reaches, or -1. */
-  readonly band: number;
-}
-
-/** How a lesson step arranges the parts that it shows. */
-export interface Staging {
-  /** Whether the learner's client, with its commands, takes the place of the clients. */
-  readonly hasConsole: boolean;
-  /** Whether a few nodes of one shard stand side by side, in a fixed order. */
-  readonly isCloseUp: boolean;
-  /** Whether a card has several values for each key. */
-  readonly isWide: boolean;
+  readonly side: number;
+  readonly hasMap: boolean;
 }
 
 export interface CardsShape {
+  readonly lanes: readonly LaneShape[];
   readonly bands: readonly BandShape[];
-  /** The width of the label on the line between two bands, or 0 if no partition divides them. */
-  readonly dividerWidth: number;
-  /** Whether the bands should lie above each other, because the user drew a horizontal line. */
-  readonly prefersRows: boolean;
+  readonly sentinels: readonly number[];
+  readonly clients: readonly ClientShape[];
   /** The number of lines below the header that a server's card can fill. */
   readonly lines: number;
-  /** The width of the longest name of a node. */
+  /** The width of the longest name of a server, and of a Sentinel. */
   readonly nameWidth: number;
-  readonly bar: keyof typeof BAR_HEIGHTS | null;
-  readonly clients: readonly ClientShape[];
+  readonly sentinelNameWidth: number;
+  /** The shard whose lane has full cards even among thin lanes, or -1. */
+  readonly enlarged: number;
+  /** Whether a lesson step has chosen the parts, which are then drawn as large as possible. */
+  readonly isStaged: boolean;
+  /** Whether a card has several values for each key. */
+  readonly isWide: boolean;
+  readonly hasSlots: boolean;
+  /** The bar above the lanes. `slotsIfNoMap` is drawn only if no client's card has room for its map. */
+  readonly bar: keyof typeof BAR_HEIGHTS | 'slotsIfNoMap' | null;
   readonly hasPiles: boolean;
   /** Whether the deployment counts reports and votes. */
   readonly hasMeters: boolean;
@@ -58,25 +57,51 @@ export interface CardsShape {
   readonly canAdd: boolean;
 }
 
-export interface PlacedCard extends Box {
-  readonly node: number;
-  readonly lines: number;
-  /** The room for the node's piles. A master shares it with the card below it. */
-  readonly pileArea: Box | null;
+/** The room for piles. Unless it lies above the cards, a link runs through its middle. */
+export interface PileArea extends Box {
+  readonly isAbove: boolean;
 }
 
-export interface PlacedClient extends Box, Pick<ClientShape, 'end' | 'kind'> {}
+export interface PlacedCard extends Box {
+  readonly node: number;
+  /** The index of its lane, or -1 for a Sentinel. */
+  readonly lane: number;
+  readonly lines: number;
+  /** The room for its meter and badges. Without it, they are in the card's header. */
+  readonly tags: Box | null;
+  /** The areas on both sides. A card shares each with its neighbour. */
+  readonly piles: { readonly left: PileArea | null; readonly right: PileArea | null };
+}
+
+export interface PlacedLane extends Box {
+  readonly shard: number;
+  /** The room for the slots that the shard owns. */
+  readonly head: Box | null;
+}
+
+export interface PlacedClient extends Box, ClientShape {
+  /** The edge of the lanes at which its lines arrive. */
+  readonly edge: 'left' | 'right' | 'top';
+  readonly map: Box | null;
+  /** In a narrow picture, the part of the card that runs beside the lanes and holds the map. */
+  readonly stem: Box | null;
+}
 
 export interface PlacedBand extends Box {
+  /** An index into the shape's bands. Each block of lanes repeats them. */
+  readonly band: number;
+  readonly side: number;
   readonly heading: Box;
-  /** The line above the heading of a narrow site, which takes the heading's first parts. */
+  /** The line above the heading of a narrow column, which takes the heading's first parts. */
   readonly title?: Box;
 }
 
-/** The line of a network partition, as a box without height or without width. */
-export interface Divider extends Box {
-  /** Only the first line has a label. */
-  readonly label: Box | null;
+/** The gap between two sides of a partition. */
+export interface Gap extends Box {
+  /** The side to its right. */
+  readonly side: number;
+  /** Only the first gap has the button that heals the partition. */
+  readonly button: Box | null;
 }
 
 /** The size of the picture in em, and the size of one em. */
@@ -88,44 +113,41 @@ export interface PictureArea {
 
 export interface CardsLayout extends PictureArea {
   readonly cards: readonly PlacedCard[];
+  readonly lanes: readonly PlacedLane[];
+  /** Empty if the picture has only one column. */
   readonly bands: readonly PlacedBand[];
-  readonly dividers: readonly Divider[];
+  readonly gaps: readonly Gap[];
   readonly clients: readonly PlacedClient[];
   readonly bar?: Box;
-  /** The room for the sentence about a key's slot. In a narrow picture, it is the same as `meter`. */
-  readonly slotNote?: Box;
-  /** The room for a meter that does not fit on its node's card. */
-  readonly meter?: Box;
+  /** The room for the sentence about a key's slot, or for a meter that has no other place. */
+  readonly note?: Box;
   readonly loadLegend?: Box;
   readonly addMenu?: Box;
-  /** Whether the cards are so many that only the most important links are drawn. */
+  /** Whether the lanes are thin, so that only the most important links are drawn. */
   readonly isDense: boolean;
+  /** Whether the lanes stand in several blocks, to which the clients have no lines. */
+  readonly hasBlocks: boolean;
   /** How far from the cards a link runs when it goes around them. */
   readonly channel: { readonly x: number; readonly y: number };
 }
 
 export const BAR_HEIGHTS = { slots: 2.7, master: 2.1 } as const;
-export const HEADER_HEIGHT = 2.1;
-const LINE_HEIGHT = 1.9;
-const BODY_PADDING = 0.5;
-
-export function cardHeight(lines: number): number {
-  return HEADER_HEIGHT + (lines > 0 ? BODY_PADDING + lines * LINE_HEIGHT : 0);
-}
-
-/** How far from a card's left edge a replication link meets it. */
-export function linkInsetOf({ width }: Pick<Box, 'width'>): number {
-  return width < 13 ? 0.7 : 1.8;
-}
+export const LINE_HEIGHT = 1.9;
+export const TAG_HEIGHT = 1.6;
 
 /** Every part that always has text, which arrows and their labels must avoid. */
 export function obstaclesOf(layout: CardsLayout): readonly Box[] {
-  const { cards, bands, dividers, clients, bar, loadLegend, addMenu } = layout;
+  const { cards, lanes, bands, clients, bar, loadLegend, addMenu } = layout;
   return [
     ...cards,
     ...clients,
+    ...lanes.flatMap(({ head }) => head ?? []),
     ...bands.flatMap(({ heading, title }) => (title ? [title, heading] : heading)),
-    ...dividers.flatMap(({ label }) => label ?? []),
     ...[bar, loadLegend, addMenu].filter((box) => box !== undefined),
   ];
+}
+
+/** The horizontal position at which the lines and bands leave a client beside the lanes. */
+export function outletOf({ edge, stem, ...card }: PlacedClient): number {
+  return edge === 'left' ? rightOf(stem ?? card) : (stem ?? card).x;
 }

@@ -9,6 +9,8 @@ import type { Route } from './route.ts';
 
 /** A bend costs as much as this length. */
 const BEND_COST = 4;
+/** A route must fit between two clients' cards, and between a card and the picture's edge. */
+const CHANNEL_X_MAX = 0.4;
 const CLEARANCE = 0.08;
 
 /** A state of the search is a grid point and the axis along which it was reached. */
@@ -34,7 +36,7 @@ export class ChannelGrid {
   readonly #searches = new Map<Box, Search>();
 
   constructor({ channel, width, height }: CardsLayout, boxes: readonly Box[]) {
-    this.#channel = channel;
+    this.#channel = { x: Math.min(channel.x, CHANNEL_X_MAX), y: channel.y };
     const fronts = boxes.flatMap((box) => this.#frontsOf(box));
     this.#xs = linesThrough(fronts, 'x', width);
     this.#ys = linesThrough(fronts, 'y', height);
@@ -49,19 +51,13 @@ export class ChannelGrid {
     );
   }
 
-  /**
-   * Returns the corners of the route, or null if one of the boxes is enclosed.
-   *
-   * @param avoidsRight whether the route must not end at the right side of `to`
-   */
-  between(from: Box, to: Box, avoidsRight: boolean): Route | null {
+  /** Returns the corners of the route, or null if one of the boxes is enclosed. */
+  between(from: Box, to: Box): Route | null {
     const starts = this.#portsOf(from);
     const { costs, previous } = this.#searches.get(from) ?? this.#search(starts);
     this.#searches.set(from, { costs, previous });
     const costOf = ({ state }: Port): number => costs[state] as number;
-    const [end] = this.#portsOf(to)
-      .filter(({ edge }) => !avoidsRight || edge.x !== rightOf(to))
-      .toSorted((a, b) => costOf(a) - costOf(b));
+    const [end] = this.#portsOf(to).toSorted((a, b) => costOf(a) - costOf(b));
     if (end === undefined || costOf(end) === Infinity) return null;
     const corners = [end.edge];
     let state = end.state;

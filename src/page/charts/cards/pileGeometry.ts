@@ -2,12 +2,12 @@
 import { SQUARES_MAX } from '../../../model/protocol/Marks.ts';
 import { clamp, type Box } from './Box.ts';
 
-const ROW_COUNTS = [5, 4, 3, 2];
+const ROW_COUNTS = [5, 4, 3, 2, 1];
 const PITCH_MAX = 0.95;
 /** The share of the pitch that a square fills. */
-const FILL = 0.84;
+const FILL = 0.76;
 /** How many times wider than its squares a merged pile can become. */
-const GROWTH = { least: 1.45, most: 2.6 };
+const GROWTH = { least: 1.2, most: 2.6 };
 
 /** The scale that all piles of a picture share. */
 export interface PileScale {
@@ -19,14 +19,23 @@ export interface PileScale {
   readonly widthMax: number;
 }
 
-/** Returns the scale with the largest squares at which any pile fits the room. */
-export function pileScaleFor({ width, height }: Pick<Box, 'width' | 'height'>): PileScale {
+/** A scale has room for one of these numbers of squares, so that it rarely changes. */
+const CAPACITIES = [12, 36, SQUARES_MAX];
+
+/** Returns the scale with the largest squares at which a pile of `count` writes fits the room. */
+export function pileScaleFor(
+  { width, height }: Pick<Box, 'width' | 'height'>,
+  count = SQUARES_MAX,
+): PileScale {
+  const capacity = CAPACITIES.find((one) => one >= count) ?? SQUARES_MAX;
   const scales = ROW_COUNTS.map((rows) => {
-    const columns = Math.ceil(SQUARES_MAX / rows);
+    const columns = Math.ceil(capacity / rows);
     const pitch = Math.min(PITCH_MAX, height / rows, width / columns / GROWTH.least);
     return { columns, rows, pitch, widthMax: Math.min(width, columns * pitch * GROWTH.most) };
   });
-  return scales.reduce((best, scale) => (scale.pitch > best.pitch ? scale : best));
+  // Of equally large squares, a row of about twelve is the easiest to count.
+  const distance = ({ columns }: PileScale): number => Math.abs(columns - 12);
+  return scales.toSorted((a, b) => b.pitch - a.pitch || distance(a) - distance(b))[0] as PileScale;
 }
 
 export function pileExtent(count: number, { columns, rows, pitch, widthMax }: PileScale): Box {
@@ -69,39 +78,49 @@ export function squareAt(x: number, y: number, count: number, scale: PileScale):
   return clamp(Math.floor(-y / scale.pitch) * scale.columns + column, 0, count - 1);
 }
 
-export function outlinePath(boxes: readonly Box[]): string {
-  return boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}z`).join('');
-}
-
-/** Divides a merged area into tiles without gaps, so that it still looks like many squares. */
-export function tilesOf(box: Box, pitch: number): readonly Box[] {
-  const columns = Math.max(1, Math.round(box.width / pitch));
-  const rows = Math.max(1, Math.round(box.height / pitch));
-  const size = { width: box.width / columns, height: box.height / rows };
-  return Array.from({ length: columns * rows }, (_, at) => ({
-    ...size,
-    x: box.x + (at % columns) * size.width,
-    y: box.y + Math.floor(at / columns) * size.height,
-  }));
-}
-
-/** A cross through each box. */
-export function strikePath(boxes: readonly Box[]): string {
+export function outlinePath(boxes: readonly Box[], cornerRadius = 0): string {
   return boxes
-    .map(
-      ({ x, y, width, height }) => `M${x} ${y}l${width} ${height}m0 ${-height}l${-width} ${height}`,
-    )
+    .map(({ x, y, width, height }) => {
+      const r = Math.min(cornerRadius, width / 2, height / 2);
+      const across = width - 2 * r;
+      const down = height - 2 * r;
+      return `M${x + r} ${y}h${across}q${r} 0 ${r} ${r}v${down}q0 ${r} ${-r} ${r}h${-across}q${-r} 0 ${-r} ${-r}v${-down}q0 ${-r} ${r} ${-r}z`;
+    })
     .join('');
 }
 
-/** Parallel diagonal lines in each box. */
-export function hatchPath(boxes: readonly Box[], spacing: number): string {
-  let path = '';
-  for (const { x, y, width, height } of boxes)
-    for (let reach = spacing; reach < width + height; reach += spacing) {
-      const down = Math.min(reach, height);
-      const across = Math.min(reach, width);
-      path += `M${x + reach - down} ${y + down}L${x + across} ${y + reach - across}`;
-    }
-  return path;
+/** Divides a merged area into tiles, so that it still looks like many squares. */
+export function tilesOf(box: Box, pitch: number): readonly Box[] {
+  if (box.width <= pitch && box.height <= pitch) return [box];
+  const columns = Math.max(1, Math.round(box.width / pitch));
+  const rows = Math.max(1, Math.round(box.height / pitch));
+  const across = box.width / columns;
+  const down = box.height / rows;
+  return Array.from({ length: columns * rows }, (_, at) => ({
+    x: box.x + (at % columns) * across,
+    y: box.y + (Math.floor(at / columns) + 1 - FILL) * down,
+    width: across * FILL,
+    height: down * FILL,
+  }));
+}
+
+/** A cross in the middle of each box. */
+export function strikePath(boxes: readonly Box[]): string {
+  return boxes
+    .map(({ x, y, width, height }) => {
+      const across = width / 2;
+      const down = height / 2;
+      return `M${x + across / 2} ${y + down / 2}l${across} ${down}m0 ${-down}l${-across} ${down}`;
+    })
+    .join('');
+}
+
+/** A diagonal line through each box. */
+export function hatchPath(boxes: readonly Box[]): string {
+  return boxes
+    .map(
+      ({ x, y, width, height }) =>
+        `M${x + width * 0.15} ${y + height * 0.85}l${width * 0.7} ${-height * 0.7}`,
+    )
+    .join('');
 }

@@ -5,8 +5,8 @@ import { boxAround, clamp, overlaps, type Box } from './Box.ts';
 export type Route = readonly Point[];
 
 const CURVE_STEPS = 24;
-const CORNER_STEPS = 4;
-const CORNER_RADIUS = 0.6;
+const CORNER_STEPS = 5;
+const CORNER_RADIUS = 0.8;
 
 /** Samples the Bézier curve that has these control points. */
 export function curve(controls: Route, steps = CURVE_STEPS): Route {
@@ -20,15 +20,18 @@ export function curve(controls: Route, steps = CURVE_STEPS): Route {
   });
 }
 
-export function withRoundCorners(corners: Route): Route {
+export function withRoundCorners(points: Route, radiusMax = CORNER_RADIUS): Route {
+  const corners = points.filter(
+    (point, at) => at === 0 || distance(points[at - 1] ?? point, point) > 0,
+  );
   return corners.flatMap((corner, at) => {
     const before = corners[at - 1];
     const after = corners[at + 1];
     if (before === undefined || after === undefined) return [corner];
     const reach = Math.min(distance(before, corner), distance(corner, after)) / 2;
-    const radius = Math.min(CORNER_RADIUS, reach);
+    const radius = Math.min(radiusMax, reach);
     const towards = (end: Point): Point => between(corner, end, radius / distance(corner, end));
-    return radius === 0 ? [] : curve([towards(before), corner, towards(after)], CORNER_STEPS);
+    return curve([towards(before), corner, towards(after)], CORNER_STEPS);
   });
 }
 
@@ -63,9 +66,9 @@ export function pathOf(route: Route): string {
   return `M${route.map(({ x, y }) => `${x.toFixed(2)} ${y.toFixed(2)}`).join('L')}`;
 }
 
-/** The arrowhead at the end of a route. */
-export function headOf(route: Route, size: number): Route {
-  const { x, y, angle } = pointAlong(route, 1);
+/** The arrowhead at the end of a route, or `inset` before it. */
+export function headOf(route: Route, size: number, inset = 0): Route {
+  const { x, y, angle } = pointAlong(route, Math.max(0, 1 - inset / lengthOf(route)));
   const barb = (turn: number): Point => ({
     x: x - size * Math.cos(angle + turn),
     y: y - size * Math.sin(angle + turn),
@@ -113,6 +116,20 @@ export function freePlaceAlongside(
   return null;
 }
 
+/** Finds a place below or above the middle of a route that is too short for its label. */
+export function freePlaceNear(
+  route: Route,
+  size: Pick<Box, 'width' | 'height'>,
+  taken: readonly Box[],
+  within: Pick<Box, 'width' | 'height'>,
+): Box | null {
+  const { x, y } = pointAlong(route, 0.5);
+  const places = [1, -1, 2, -2].map((steps) =>
+    freePlaceAt({ x, y: y + steps * size.height }, size, taken, within),
+  );
+  return places.find((box) => box !== null) ?? null;
+}
+
 /** Finds a free place for a label that covers a point, by moving the label to the left or the right. */
 export function freePlaceAt(
   point: Point,
@@ -144,4 +161,11 @@ function between(from: Point, to: Point, share: number): Point {
 
 function distance(from: Point, to: Point): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
+}
+
+/** A curve that leaves and arrives horizontally. */
+export function bend(from: Point, to: Point, share = 0.5): Route {
+  if (from.y === to.y) return [from, to];
+  const x = from.x + (to.x - from.x) * share;
+  return curve([from, { ...from, x }, { ...to, x }, to]);
 }

@@ -1,7 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Room } from '../../charts/cards/layoutCards.ts';
+import type { Room } from '../../charts/lanes/layoutLanes.ts';
 import { shapesOf } from '../../views/picture/cards/arrangeCards.ts';
-import { arrangeStaged } from '../../views/picture/cards/arrangeStaged.ts';
 import { CardSurface, type SurfaceProps } from '../../views/picture/cards/CardSurface.tsx';
 import { ConsoleCard } from '../../views/picture/cards/ConsoleCard.tsx';
 import styles from '../../views/picture/cards/Picture.module.css';
@@ -23,7 +22,7 @@ interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'model'> {
 
 export function FigurePicture({ rooms, size, widthPx, ...surface }: FigurePictureProps): ReactNode {
   const room = rooms[size];
-  const nominal = useArranged(shapesOf(surface.model, useFit()), room, arrangeStaged);
+  const nominal = useArranged(shapesOf(surface.model, useFit()), room);
   const arranged = useMemo(() => {
     if (nominal === null || widthPx === undefined) return nominal;
     return { ...nominal, layout: { ...nominal.layout, fontPx: widthPx / nominal.layout.width } };

@@ -23,7 +23,7 @@ runStore.subscribe(({ branches, transport }, previous) => {
   const { history, playing, working } = editorStore.getState();
   if (branches === previous.branches && transport.branch === previous.transport.branch) return;
   if (history === null || playing !== null || working > 0 || !isAwaited()) return;
-  // The You box plays its command's way itself.
+  // The command box plays its command's round trip itself.
   if (document.activeElement?.id !== 'console-input') return;
   const { nowUs } = transport;
   const isJustTyped = inputsOfBranch().some(

@@ -5,7 +5,7 @@ import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import type { TypedCommand } from '../../../model/protocol/TypedData.ts';
 
 /**
- * Chooses the node for the next command of the *You* box. Like any client, the box keeps a connection
+ * Chooses the node for the next command of the command box. Like any client, the box keeps a connection
  * that works, even to a master that has been replaced. Otherwise it looks for a master.
  *
  * @param isSelected whether the user has selected the connected node, which may then be a replica

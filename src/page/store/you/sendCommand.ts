@@ -1,4 +1,4 @@
-/** Sends the commands of the *You* box through the console, and plays their round trip slowly. */
+/** Sends the commands of the command box through the console, and plays their round trip slowly. */
 import { commandText } from '../../../model/formats/lessons/readableText.ts';
 import type { ConsoleForecast } from '../../../model/protocol/ConsoleState.ts';
 import type { PlaybackSegment } from '../../../model/protocol/messages.ts';

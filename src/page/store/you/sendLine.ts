@@ -10,7 +10,7 @@ import { notify } from '../notices.ts';
 import { sendCommand } from './sendCommand.ts';
 import { youStore } from './youBox.ts';
 
-/** Sends a line from the *You* box. A line that cannot be sent stays there, and a notice says why. */
+/** Sends a line from the command box. A line that cannot be sent stays there, and a notice says why. */
 export async function sendLine(line: string): Promise<void> {
   if (isTooLong(line)) return notify('youTooLong', 'info', { max: COMMAND_BYTES_MAX });
   const argv = splitWords(toBytes(line.trim()));

@@ -1,4 +1,4 @@
-/** The state of the picture's *You* box. The code that sends its commands is loaded on first use. */
+/** The state of the picture's command box. The code that sends its commands is loaded on first use. */
 import { createStore } from 'zustand/vanilla';
 import { onTypedCommand } from '../console/onTypedCommand.ts';
 import { inputsOfBranch, runStore } from '../run.ts';

@@ -9,7 +9,7 @@ import { moveToSide, partitionAfterMove } from '../../charts/cards/moveToSide.ts
 import { cutsBetween, type NodeGroup } from '../../../model/protocol/network/Reachability.ts';
 import { proposePartition } from '../../store/partitionProposal.ts';
 import { runStore } from '../../store/run.ts';
-import { rememberLine, type DrawnLine } from './drawnLine.ts';
+import { rememberLeftNode } from './leftNode.ts';
 
 /** A `wall` partitions the network, and a `lasso` selects nodes. */
 export interface Stroke {
@@ -44,15 +44,23 @@ export function endStroke(
  *
  * @param sides the nodes of each side, or all nodes as one side if there is no partition
  * @param target an index into `sides`, or -1 for a new side
+ * @param edge the edge of the picture at which a new side opens
  */
-export function moveNodes(sides: readonly NodeGroup[], nodes: NodeGroup, target: number): void {
+export function moveNodes(
+  sides: readonly NodeGroup[],
+  nodes: NodeGroup,
+  target: number,
+  edge: 'left' | 'right' = 'right',
+): void {
   const { summary } = runStore.getState();
   const next = summary && partitionAfterMove(summary, sides, nodes, target);
   if (summary === null || next === null) return;
   if (next.sides.length <= sides.length)
     return void giveTogether(moveToSide(summary, sides, nodes, target));
   const replaces = cutsBetween(summary.reachability, sides);
-  proposePartition(next.sides, { clients: next.clients, replaces });
+  const isLeft = (node: number): boolean => nodes.includes(node) === (edge === 'left');
+  const onConfirm = (): void => rememberLeftNode(sides.flat().find(isLeft));
+  proposePartition(next.sides, { clients: next.clients, replaces, onConfirm });
 }
 
 /** The place of a client's card decides its side only if the line has no node on that side. */
@@ -60,7 +68,8 @@ function proposeDrawnPartition(places: readonly NodePoint[], stroke: readonly Po
   const { left, right } = sidesOfStroke(places, stroke);
   if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
   setDrawingPartition(false);
-  const onConfirm = (): void => rememberLine(lineOf(places, stroke));
+  const [first] = places.filter(({ index }) => index >= 0).toSorted((a, b) => a.x - b.x);
+  const onConfirm = (): void => rememberLeftNode(first?.index);
   const sides = [left, right].map((ends) => ends.filter((end) => end >= 0));
   const empty = sides.findIndex(({ length }) => length === 0);
   if (empty < 0) return proposePartition(sides, { onConfirm });
@@ -69,17 +78,4 @@ function proposeDrawnPartition(places: readonly NodePoint[], stroke: readonly Po
     cutOff.includes(instanceEnd(instance)) ? empty : 'both',
   );
   proposePartition(sides, { clients, onConfirm });
-}
-
-function lineOf(places: readonly NodePoint[], stroke: readonly Point[]): DrawnLine {
-  const extentOf = (axis: 'x' | 'y'): number => {
-    const values = stroke.map((point) => point[axis]);
-    return Math.max(...values) - Math.min(...values);
-  };
-  const isHorizontal = extentOf('x') > extentOf('y');
-  const across = isHorizontal ? 'y' : 'x';
-  const [first] = places
-    .filter(({ index }) => index >= 0)
-    .toSorted((a, b) => a[across] - b[across]);
-  return { isHorizontal, firstNode: first?.index ?? -1 };
 }

@@ -15,6 +15,7 @@ export function summarizeInstances(
   const instances = mapInstances(world, (instance) => {
     const pause = world.clients.pauses?.get(instance);
     return {
+      clients: world.clients.load.setup.clients,
       pausedSinceUs: pause === undefined || pause.isPoweredOff ? null : pause.sinceUs,
       ...(pause?.isPoweredOff && { poweredOffSinceUs: pause.sinceUs }),
       okPerSecond: okPerSecond[instance] ?? 0,

@@ -10,6 +10,7 @@ import { fileProvenance } from '../persistence/fileProvenance.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
+import { countFileKeys } from './keys/countFileKeys.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
 import { hasOwnWrites } from '../ledger/positions.ts';
@@ -31,6 +32,7 @@ export function nodeData(world: World, ...followed: readonly number[]): readonly
       ...countUnsafe(spans.filter(({ history }) => log.history(history).process === node)),
       keys: server ? fewKeysOf(server) : null,
       files: server ? null : filesOf(world, node),
+      ...(!server && { fileKeys: countFileKeys(dataFilesOf(world, node)) }),
       ...(server && discarded.length > 0 && { discardedConfig: [...discarded] }),
     };
   });

@@ -103,8 +103,8 @@ test.each([[[0]], [[3]], [[0, 3]]])(
         clusterStatusOf(cluster, frameOf(run).nodes, { ...summary, episodes }).shards[0],
       ).toMatchObject({ availability: 'stuck', reason: 'apart' });
     expect(modelOf(run).bands.map(({ nodes }) => nodes)).toEqual([
-      [0, 3],
       [1, 2, 4, 5],
+      [0, 3],
     ]);
     expect(textOf(run)).toContain('A/1 cannot replace master A until it can reach a majority');
   },
@@ -125,8 +125,8 @@ test('a partition between nodes that share the bridge’s address has bands and 
   const { bands, links } = modelOf(isolate(run, 0, 4));
 
   expect(bands.map(({ nodes }) => nodes)).toEqual([
-    [0, 4],
     [1, 2, 3, 5],
+    [0, 4],
   ]);
   expect(links.filter(({ kind }) => kind === 'replication').map(({ state }) => state)).toEqual([
     'broken',

@@ -19,20 +19,6 @@ import { LegendList } from '../../picture/legend/Legend.tsx';
 import { serversInUse } from '../../../store/nodeServers.ts';
 import { serverVersion } from '../../../../model/formats/settings/serverFacts.ts';
 
-const DRAWING_MARKS = [
-  'master',
-  'replica',
-  'belief',
-  'timeout',
-  'messages',
-  'ballots',
-  'down',
-  'election',
-  'sentinel',
-  'quorum',
-  'wall',
-] as const;
-
 /**
  * The help dialog. It explains the page's symbols and keyboard shortcuts, and the ways in
  * which the simulation simplifies Redis.
@@ -54,17 +40,7 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
       <div className={styles.columns}>
         <section>
           <h3 className={styles.title}>{t('help.marks')}</h3>
-          <p className={styles.quiet}>{t('help.arrows')}</p>
           <LegendList />
-          <h3 className={styles.title}>{t('help.drawingMarks')}</h3>
-          <p className={styles.quiet}>{t('help.drawingWhere')}</p>
-          <ul>
-            {DRAWING_MARKS.map((mark) => (
-              <li key={mark} className={styles.mark}>
-                {t(`help.mark_${mark}`)}
-              </li>
-            ))}
-          </ul>
           <h3 className={styles.title}>{t('help.simplified')}</h3>
           <p className={styles.quiet}>{t('help.simplifiedText')}</p>
           <Button className={styles.accuracy} onClick={() => openDialog('accuracy')}>

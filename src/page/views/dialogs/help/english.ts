@@ -2,29 +2,6 @@ export const english = {
   title: 'Help',
   what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
   marks: 'Legend',
-  arrows:
-    'Arrows: green is replication, grey is client traffic, and violet is a vote. Amber is a failure report, or a link with latency or packet loss. A dotted arrow with a cross carries nothing',
-  drawingMarks: 'Nodes drawn as circles',
-  drawingWhere: 'These marks appear when you zoom in on a deployment of more than 60 nodes.',
-  mark_master: 'Disc: a master. The arc shows its share of the 16\u202f384 slots',
-  mark_replica:
-    'Hollow circle: a replica. In a large deployment, the thick part of its link shows its replication lag',
-  mark_belief:
-    'Ring around a node: its view of the other nodes. The amber arc is the share that it has marked PFAIL, and the thicker arc the share that it has marked FAIL',
-  mark_timeout:
-    'Shrinking outer arc: the node is waiting for a reply. When the timeout runs out, it marks that peer PFAIL or SDOWN',
-  mark_messages:
-    'Messages: grey is a heartbeat, amber reports a failure, a red diamond is FAIL, green is the replication stream, and dark is client traffic. Select a node to see its routine heartbeats',
-  mark_ballots:
-    'Violet triangle: a vote request (hollow) or a vote (filled). It points in the direction of travel',
-  mark_down:
-    'A cross means killed or exited, two bars mean paused, and a broken outline means powered off',
-  mark_election:
-    'Violet clock hand: the election delay. Violet ring: one segment per voter, with a notch that marks the majority',
-  mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',
-  mark_quorum:
-    'Ring around a master: the Sentinels that see it as down, with a notch at the quorum. It is amber during SDOWN and red at ODOWN. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
-  mark_wall: 'Hatched line: a network partition. In a large deployment, click its cross to heal it',
   keys: 'Keyboard shortcuts',
   timelineKeys: 'Shortcuts in the timeline',
   key_cursor: 'Move through time; hold Shift to move faster',

@@ -11,7 +11,7 @@ export const chinese: Translated<typeof english> = {
   syncing: '课程正在准备部署。等所有从节点完成同步、可以被提升后继续。',
   isolate: '没有宕机也会丢失写入吗？把 {{master}} 与其他节点隔离，客户端仍然可以访问它。',
   send_crash:
-    '发送一次写入，看看它去了哪里。也可以在“你”输入框中填写自己的键和值。复制链路延迟现在是 {{delay}}。',
+    '发送一次写入，看看它去了哪里。也可以在命令输入框中填写自己的键和值。复制链路延迟现在是 {{delay}}。',
   send_wait:
     'WAIT 会告诉你有几个从节点收到了写入。在这一部分，{{lacking}} 是 {{master}} 最慢的从节点。先发送一次写入。',
   send_partition: '网络分区隔开了 {{master}} 和它的从节点。它还会接受你的写入吗？',

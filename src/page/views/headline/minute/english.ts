@@ -10,7 +10,7 @@ export const english = {
   isolate:
     'Can a write be lost without a crash? Cut {{master}} off from the other nodes, while clients can still reach it.',
   send_crash:
-    'Send a write, and watch where it goes. You can type your own key and value in the You box. The replication delay is now {{delay}}.',
+    'Send a write, and watch where it goes. You can type your own key and value in the command box. The replication delay is now {{delay}}.',
   send_wait:
     'WAIT tells you how many replicas have your write. For this part, {{lacking}} is the slowest replica of {{master}}. Send a write first.',
   send_partition:

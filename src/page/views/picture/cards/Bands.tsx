@@ -1,20 +1,16 @@
-import { X } from 'lucide-react';
-import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { cutsBetween } from '../../../../model/protocol/network/Reachability.ts';
-import { giveTogether } from '../../../store/actions.ts';
-import { runStore } from '../../../store/run.ts';
-import { lazyComponent } from '../../../ui/lazy.tsx';
-import { SEPARATOR_WIDTH } from './arrangeCards.ts';
-import type { Band } from './CardsModel.ts';
+import type { CardsLayout, PlacedBand } from '../../../charts/cards/CardsLayout.ts';
 import { formatList } from '../../../../text/i18n/translate.ts';
-import { longestOf, type Phrase } from './Phrase.ts';
+import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { SiteMenu } from '../faults/SiteMenu.tsx';
+import type { Band } from './CardsModel.ts';
+import { fitHeading, VOTER_WIDTH } from './fitHeading.ts';
+import { longestOf } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
 
-const SiteHeading = lazyComponent(() =>
-  import('./SiteHeading.tsx').then((part) => part.SiteHeading),
-);
+/** More voters than this are only counted. */
+const VOTERS_MAX = 9;
 
 interface BandsProps {
   readonly layout: CardsLayout;
@@ -22,96 +18,78 @@ interface BandsProps {
   /** The sides of the partition, each of which may consist of several sites. */
   readonly sides: readonly Band[];
   readonly names: readonly string[];
-  readonly canHeal: boolean;
   /** Whether a site's name opens its menu. */
   readonly hasMenus: boolean;
 }
 
-/** The sides of a network partition with the lines between them, or the sites. */
-export function Bands({ layout, bands, sides, names, canHeal, hasMenus }: BandsProps) {
+/** The picture's columns with their headings: the sites, the machines or the sides of a partition. */
+export function Bands({ layout, bands, sides, names, hasMenus }: BandsProps) {
   const { t } = useFit();
-  return (
-    <>
-      {layout.bands.map((place, at) => {
-        const { heading = [], nodes = [], view, site } = bands[at] ?? {};
-        const title = view ? longestOf(t, view) : undefined;
-        return (
-          <div key={at} data-testid="band" data-site={site}>
-            <div className={styles.band} style={styleOf(place)} />
-            {site === undefined ? (
-              <p className={styles.heading} style={styleOf(place.heading)} title={title}>
-                <Parts phrases={heading} width={place.heading.width} />
-              </p>
-            ) : (
-              <SiteHeading {...{ site, place, title }} phrases={heading} hasMenu={hasMenus} />
-            )}
-            <span className="visually-hidden">
-              :{' '}
-              {formatList(
-                t,
-                nodes.map((node) => names[node] ?? ''),
-              )}
-            </span>
-          </div>
-        );
-      })}
-      {layout.dividers.map(({ label, ...line }, at) => (
-        <div key={at}>
-          <div
-            className={styles.divider}
-            style={styleOf(line)}
-            data-upright={line.width === 0 || undefined}
-          />
-          {label === null ? null : canHeal ? (
-            <button
-              type="button"
-              className={styles.partition}
-              style={styleOf(label)}
-              aria-label={t('cards.healPartition')}
-              title={t('cards.healPartition')}
-              onClick={() => heal(sides)}
-            >
-              {t('cards.partition')}
-              <X size="1em" aria-hidden />
-            </button>
-          ) : (
-            <p className={styles.partition} style={styleOf(label)}>
-              {t('cards.partition')}
-            </p>
+  return layout.bands.map((place, at) => {
+    const band = bands[place.band];
+    if (band === undefined) return null;
+    const continues = (other: PlacedBand | undefined, step: number): true | undefined =>
+      other?.band === place.band + step || undefined;
+    const isFirstOfSide = layout.bands[at - 1]?.side !== place.side || place.band === 0;
+    const voters = isFirstOfSide ? sides[place.side]?.voters : undefined;
+    return (
+      <div key={at} data-testid="band" data-site={band.site}>
+        <div
+          className={styles.band}
+          style={styleOf(place)}
+          data-after={continues(layout.bands[at - 1], -1)}
+          data-before={continues(layout.bands[at + 1], 1)}
+        />
+        <Heading
+          {...{ band, place, hasMenus }}
+          voters={voters && voters.all <= VOTERS_MAX ? voters : undefined}
+        />
+        <span className="visually-hidden">
+          :{' '}
+          {formatList(
+            t,
+            band.nodes.map((node) => names[node] ?? ''),
           )}
-        </div>
-      ))}
-    </>
-  );
-}
-
-function heal(sides: readonly Band[]): void {
-  const { summary } = runStore.getState();
-  if (summary === null) return;
-  const faults = cutsBetween(
-    summary.reachability,
-    sides.map(({ nodes }) => nodes),
-  );
-  void giveTogether(faults.map((fault) => ({ type: 'link.heal', fault })));
-}
-
-/** Phrases in one line, with a dot between them. */
-export function Parts({
-  phrases,
-  width,
-}: {
-  readonly phrases: readonly Phrase[];
-  readonly width: number;
-}) {
-  return useFit()
-    .all(phrases, width, SEPARATOR_WIDTH)
-    .map(
-      (text, at) =>
-        text !== '' && (
-          <span key={at} data-tone={phrases[at]?.tone}>
-            {at > 0 && <span data-tone="quiet"> · </span>}
-            {text}
-          </span>
-        ),
+        </span>
+      </div>
     );
+  });
+}
+
+interface HeadingProps extends Pick<BandsProps, 'hasMenus'> {
+  readonly band: Band;
+  readonly place: PlacedBand;
+  readonly voters: Band['voters'] | undefined;
+}
+
+/** The column's name, which opens a site's menu, and the state of its side of a partition. */
+function Heading({ band: { heading, view, site }, place, voters, hasMenus }: HeadingProps) {
+  const fit = useFit();
+  const isButton = offers(useAllows(), 'link.cut') && hasMenus && site !== undefined;
+  const lines = fitHeading(heading, place, fit, isButton, (voters?.all ?? 0) * VOTER_WIDTH);
+  return lines.map(({ box, parts, hasVoters }, line) => (
+    <p
+      key={line}
+      className={styles.heading}
+      style={styleOf(box)}
+      title={view ? longestOf(fit.t, view) : undefined}
+      data-site-heading={site !== undefined || undefined}
+    >
+      {parts.map((part, at) => (
+        <span key={at} data-tone={part.tone}>
+          {at > 0 && <span data-tone="quiet"> · </span>}
+          {line === 0 && at === 0 && isButton ? (
+            <SiteMenu site={site}>{part.text}</SiteMenu>
+          ) : (
+            part.text
+          )}
+        </span>
+      ))}{' '}
+      {hasVoters &&
+        voters &&
+        Array.from({ length: voters.all }, (_, at) => (
+          <i key={at} className={styles.voter} data-reached={at < voters.have || undefined} />
+        ))}
+    </p>
+  ));
 }

@@ -1,5 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { useRef, useState, type MouseEvent } from 'react';
+import type { Box } from '../../../charts/cards/Box.ts';
 import { presentNodes } from '../../../charts/presentNodes.ts';
 import type { T } from '../../shared/language/useT.ts';
 import { containerAround } from '../../../store/lab/labMachines.ts';
@@ -15,7 +16,7 @@ import { useCanReplace, usePointedButton } from '../../../ui/usePointedButton.ts
 import { useDeployment } from '../build/useDeployment.ts';
 import { describeEffect } from '../../shared/labels/describeEffect.ts';
 import type { Card } from './CardsModel.ts';
-import styles from './NodeCard.module.css';
+import styles from './CardActions.module.css';
 import { useFit } from './useFit.ts';
 
 /** A narrow card leaves the last ones to its menu, so those that end a fault come before them. */
@@ -35,16 +36,19 @@ type Action = (typeof ACTIONS)[number];
 
 /** The padding and the margin of a button. */
 const BUTTON_PADDING = 1.5;
+const MENU_WIDTH = 3.2;
+/** The buttons of a narrow card reach beyond it, so that the first one always fits. */
+const WIDTH_MIN = 5.6;
 
 interface CardActionsProps {
   readonly card: Card;
-  /** The free width beside the menu button. */
-  readonly width: number;
+  readonly place: Box;
 }
 
-/** A card's buttons: the actions that apply to its node and fit in its header, and its menu. */
-export function CardActions({ card, width }: CardActionsProps) {
+/** A card's buttons: the actions that apply to its node and fit at its top edge, and its menu. */
+export function CardActions({ card, place }: CardActionsProps) {
   const { t, measure } = useFit();
+  const width = Math.max(place.width - MENU_WIDTH, WIDTH_MIN);
   useAllows();
   const now = useDeployment();
   const promotion = useOffersOperations() && now ? findPromotion(now, card.node) : null;

@@ -1,30 +1,26 @@
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Card, CardLine } from './CardsModel.ts';
-import { Meter } from './marks/Meter.tsx';
+import { KeyBars } from './marks/KeyBars.tsx';
 import styles from './NodeCard.module.css';
 import type { Phrase } from './Phrase.ts';
 import { useFit } from './useFit.ts';
 
-const LagPlot = lazyComponent(() => import('./LagPlot.tsx').then((part) => part.LagPlot));
 const KeyRows = lazyComponent(() => import('./KeyRows.tsx').then((part) => part.KeyRows));
 const Gauge = lazyComponent(() => import('./Load.tsx').then((part) => part.Gauge));
 
 const GAP = 0.7;
-const PLOT = { width: 6.5, lineWidthMin: 15 };
 
 interface CardLinesProps {
   readonly card: Card;
   readonly lines: readonly CardLine[];
   readonly width: number;
-  /** Whether a plot of the replica's lag stands beside its number of keys. */
-  readonly plotsLag: boolean;
 }
 
-export function CardLines({ card, lines, width, plotsLag }: CardLinesProps) {
+export function CardLines({ card, lines, width }: CardLinesProps) {
   const lineOf = (line: CardLine, at: number) => {
     switch (line.kind) {
-      case 'meter':
-        return <Meter key="meter" meter={line.meter} width={width} isOnCard />;
+      case 'bars':
+        return <KeyBars key="bars" line={line} width={width} />;
       case 'keys':
         return <KeyRows key="keys" {...line} width={width} isRunning={card.look !== 'stopped'} />;
       case 'cpu':
@@ -41,18 +37,21 @@ export function CardLines({ card, lines, width, plotsLag }: CardLinesProps) {
       case 'text':
       case 'lost':
       case 'atRisk':
-      case 'opinion': {
-        const hasPlot = plotsLag && line.phrase.key === 'cards.keys' && width >= PLOT.lineWidthMin;
+      case 'opinion':
         return (
           <p key={at} className={styles.line} data-kind={line.kind}>
-            <Phrases phrases={[line.phrase]} width={hasPlot ? width - PLOT.width - GAP : width} />
-            {hasPlot && <LagPlot node={card.node} width={PLOT.width} />}
+            <Phrases phrases={[line.phrase]} width={width} />
           </p>
         );
-      }
     }
   };
-  return <div className={styles.lines}>{lines.map(lineOf)}</div>;
+  // Keys and gauges have colours of their own, so a solid card gives them a plain background.
+  const hasPanel = lines.some(({ kind }) => kind === 'keys' || kind === 'cpu' || kind === 'memory');
+  return (
+    <div className={styles.lines} data-panel={hasPanel || undefined}>
+      {lines.map(lineOf)}
+    </div>
+  );
 }
 
 function Phrases({

@@ -1,4 +1,4 @@
-import { useState, type ComponentType } from 'react';
+import { Fragment, useState, type ComponentType } from 'react';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useLayout } from '../../../store/layout.ts';
@@ -6,22 +6,30 @@ import { lazyComponent } from '../../../ui/lazy.tsx';
 import { AddButtons } from '../build/lazyAddButtons.ts';
 import { NextPacket } from '../packets/NextPacket.tsx';
 import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
-import { hasSites, type Arranged } from './arrangeCards.ts';
-import { Bands } from './Bands.tsx';
+import type { Arranged } from './arrangeCards.ts';
 import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
-import { GestureMarks } from './GestureMarks.tsx';
-import { NodeCard } from './NodeCard.tsx';
+import { NodeCards } from './NodeCards.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
 import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
 import { Clients, type ClientsProps } from './Clients.tsx';
-import { instanceAt } from '../../../charts/cards/clientEnds.ts';
+import { mapOf } from './clientSpans.ts';
+import { LaneHeads } from './LaneHeads.tsx';
+import { Lanes } from './Lanes.tsx';
+import { longestOf } from './Phrase.ts';
+import { useT } from '../../shared/language/useT.ts';
+import { placeNotes } from './placeNotes.ts';
+import { SlotMap, type BarToggle } from './SlotMap.tsx';
 import { YouBox } from '../you/YouBox.tsx';
 import { placePiles } from './marks/placePiles.ts';
-import { useFit } from './useFit.ts';
 
+const Bands = lazyComponent(() => import('./Bands.tsx').then((part) => part.Bands));
+const Gaps = lazyComponent(() => import('./Gaps.tsx').then((part) => part.Gaps));
+const GestureMarks = lazyComponent(() =>
+  import('./GestureMarks.tsx').then((part) => part.GestureMarks),
+);
 const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
 const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
@@ -33,12 +41,13 @@ export interface SurfaceProps {
   readonly isAside?: boolean;
   /** The card of a learner's commands, which takes the place of the clients. */
   readonly Console?: ComponentType<ClientsProps> | undefined;
+  readonly barToggle?: BarToggle | undefined;
 }
 
-/** The cards at their places, with the bands behind them and the arrows between them. */
+/** The cards at their places, with the lanes behind them and the links between them. */
 export function CardSurface(props: SurfaceProps) {
-  const { source, model, arranged, isAside = false, Console } = props;
-  const fit = useFit();
+  const { source, model, arranged, isAside = false, Console, barToggle } = props;
+  const t = useT();
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
   const isMain = isInteractive && !isAside;
@@ -47,30 +56,36 @@ export function CardSurface(props: SurfaceProps) {
   const { gesture, handlers } = useGestures(layout, model.bands);
   const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
-  const places = new Map(layout.cards.map((place) => [place.node, place]));
-  const placed = placePiles(model.piles, layout, fit);
-  const captionedOf = (node: number): string =>
-    placed.piles
-      .filter(({ pile, caption }) => pile.node === node && pile.beside === node && caption)
-      .map(({ pile }) => pile.kind)
-      .join();
+  const notes = placeNotes(model, layout);
+  const placed = placePiles(model.piles, layout, model.staging !== null, notes.meter?.box);
+  const pin = model.keySlot?.slot ?? null;
   const surface = (
     <div
       className={styles.surface}
-      style={{ fontSize: layout.fontPx, height: Math.floor(layout.height * layout.fontPx) }}
+      style={{
+        fontSize: layout.fontPx,
+        minWidth: `${layout.width - 0.05}em`,
+        height: Math.floor(layout.height * layout.fontPx),
+      }}
       data-moving={motion.isMoving || undefined}
       data-drawing={isDrawing || undefined}
       onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(event)) : undefined}
-      {...(isMain && !model.staging?.isCloseUp && handlers)}
+      {...(isMain && handlers)}
     >
       <Bands
         layout={layout}
-        bands={hasPlaceBands || hasSites(model) ? model.places : model.bands}
+        bands={hasPlaceBands ? model.places : model.bands}
         sides={model.bands}
         hasMenus={isMain}
         names={model.names}
-        canHeal={isMain && offers(allows, 'link.heal')}
       />
+      <Lanes key={motion.key} layout={layout} model={model} />
+      {model.bar.kind === 'slots' && <LaneHeads layout={layout} bar={model.bar} pin={pin} />}
+      {!layout.bar && model.staging === null && !isAside && (
+        <p className="visually-hidden" data-testid="slot-verdict">
+          {longestOf(t, model.bar.verdict)}
+        </p>
+      )}
       {layout.bar && (
         <div className={styles.placed} style={styleOf(layout.bar)}>
           <Bar
@@ -78,27 +93,15 @@ export function CardSurface(props: SurfaceProps) {
             names={model.names}
             width={layout.bar.width}
             canAct={isMain}
-            pin={model.keySlot?.slot ?? null}
+            pin={pin}
           />
         </div>
       )}
-      <ClientCards {...{ layout, model, Console }} canOpen={isMain} />
+      <ClientCards {...{ layout, model, Console, barToggle }} canOpen={isMain} />
       {model.load && <AroundCards load={model.load} layout={layout} />}
-      <ul aria-label={fit.t(isMain ? 'cards.list' : 'cards.listPlain')}>
-        {model.cards.map((card) => (
-          <NodeCard
-            key={card.node}
-            {...{ card, isInteractive, isMain }}
-            captioned={captionedOf(card.node)}
-            place={places.get(card.node)}
-            machine={hasPlaceBands ? null : (model.placeNames[card.node] ?? null)}
-            offset={
-              gesture?.kind === 'drag' && gesture.nodes.includes(card.node) ? gesture.offset : null
-            }
-          />
-        ))}
-      </ul>
-      <Links {...{ source, model, layout, placed, isMain }} motionKey={motion.key} />
+      <NodeCards {...{ model, arranged, placed, gesture, isInteractive, isMain }} />
+      <Links {...{ source, model, layout, placed, notes, isMain }} motionKey={motion.key} />
+      <Gaps layout={layout} sides={model.bands} canHeal={isMain && offers(allows, 'link.heal')} />
       {layout.addMenu && (
         <div className={styles.placed} style={styleOf(layout.addMenu)}>
           <AddButtons kind="menu" />
@@ -111,25 +114,33 @@ export function CardSurface(props: SurfaceProps) {
   return isInteractive ? <PictureMenu target={target}>{surface}</PictureMenu> : surface;
 }
 
-interface ClientCardsProps extends Pick<SurfaceProps, 'model' | 'Console'> {
+interface ClientCardsProps extends Pick<SurfaceProps, 'model' | 'Console' | 'barToggle'> {
   readonly layout: CardsLayout;
   readonly canOpen: boolean;
 }
 
-function ClientCards({ layout, Console = Clients, ...common }: ClientCardsProps) {
-  return layout.clients.map(({ end, kind, ...box }) => {
-    if (kind === 'console') return <Console key={end} box={box} {...common} />;
-    const instance = instanceAt(end);
-    if (kind !== 'you')
-      return <Clients key={end} box={box} {...common} {...(instance >= 0 && { instance })} />;
+function ClientCards({ layout, Console = Clients, barToggle, ...common }: ClientCardsProps) {
+  const { model, canOpen } = common;
+  return layout.clients.map((box) => {
+    if (box.kind === 'you')
+      return (
+        <div key={box.end} className={styles.placed} style={styleOf(box)}>
+          <YouBox last={model.you?.command ?? null} width={box.width} canSend={canOpen} />
+        </div>
+      );
+    const Card = box.kind === 'console' ? Console : Clients;
     return (
-      <div key={end} className={styles.placed} style={styleOf(box)}>
-        <YouBox
-          last={common.model.you?.command ?? null}
-          width={box.width}
-          canSend={common.canOpen}
-        />
-      </div>
+      <Fragment key={box.end}>
+        <Card box={box} {...common} />
+        {box.map && (
+          <SlotMap
+            box={box.map}
+            ranges={mapOf(model, box) ?? []}
+            names={model.names}
+            bar={barToggle}
+          />
+        )}
+      </Fragment>
     );
   });
 }

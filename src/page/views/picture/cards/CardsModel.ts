@@ -1,5 +1,6 @@
 /** Everything that the picture says about one moment of a run, as plain data. */
-import type { BandShape, Staging } from '../../../charts/cards/CardsLayout.ts';
+import type { LaneShape } from '../../../charts/cards/CardsLayout.ts';
+import type { CachedRange } from '../../../../model/protocol/ClientsSummary.ts';
 import type { SlotSegment } from '../../../charts/slots/slotSegments.ts';
 import type { TypedCommand, TypedKey, TypedNode } from '../../../../model/protocol/TypedData.ts';
 import type { ColumnsModel } from '../bar/readColumns.ts';
@@ -9,7 +10,7 @@ import type { MeterModel, PileModel, RingModel } from './marks/MarkModels.ts';
 /** The order in which statements get room on a card. */
 export const Rank = {
   fact: 0,
-  meter: 1,
+  bars: 1,
   loss: 2,
   masterRole: 3,
   trouble: 4,
@@ -25,7 +26,7 @@ export const Rank = {
   filler: 14,
 } as const;
 
-/** A line that does not fit becomes a badge in the header if its rank is at most this. */
+/** A line that does not fit becomes a badge if its rank is at most this. */
 export const BADGE_RANK_MAX = Rank.warning;
 
 /** A bar that shows how much of a server's CPU time or memory is in use. */
@@ -37,6 +38,18 @@ export interface GaugeLine {
   readonly shares: readonly number[];
   /** The tooltip. */
   readonly detail: Phrase;
+}
+
+/** A node's keys as bars, on one scale for all nodes. */
+export interface BarsLine {
+  readonly kind: 'bars';
+  readonly rank: number;
+  readonly phrase: Phrase;
+  readonly solid: number;
+  /** The bars after the solid ones, which stand for the keys that a replica lacks. */
+  readonly hollow: number;
+  /** How many of the last solid bars stand for writes at risk. */
+  readonly atRisk: number;
 }
 
 export type CardLine =
@@ -54,12 +67,7 @@ export type CardLine =
       readonly phrase: Phrase;
       readonly detail: Phrase | null;
     }
-  | {
-      readonly kind: 'meter';
-      readonly rank: number;
-      readonly phrase: Phrase;
-      readonly meter: MeterModel;
-    }
+  | BarsLine
   | {
       readonly kind: 'keys';
       readonly rank: number;
@@ -96,13 +104,27 @@ export interface Card {
   /** From top to bottom. */
   readonly lines: readonly CardLine[];
   readonly ring?: RingModel;
+  /** Present on a running master that rejects writes, or keeps them waiting. */
+  readonly refusal?: Phrase;
   /** Present on the node whose failure the picture follows among several suspects. */
   readonly isSubject?: true;
   readonly cuts: readonly CardCut[];
 }
 
-export interface Band extends BandShape {
+/** `idle` has no slots or has not started, and `rejecting` has only masters that reject writes. */
+export type LaneState = 'served' | 'noMaster' | 'rejecting' | 'idle';
+
+export interface LaneModel extends LaneShape {
+  /** Its state on each side of the partition. */
+  readonly states: readonly LaneState[];
+}
+
+export interface Band {
   readonly nodes: readonly number[];
+  /** Set for the region of a site: its side of the partition, or 0. */
+  readonly side?: number;
+  /** On a side of a partition, how many of all voters are running there. */
+  readonly voters?: { readonly have: number; readonly all: number };
   /** The number of the site, if the band is a site's region. */
   readonly site?: number;
   /** The band's name, followed by what it has. Empty if the picture has only this band. */
@@ -123,17 +145,20 @@ export interface CardLink {
     | 'migration'
     | 'redirect'
     | 'peer'
+    | 'heartbeat'
     | 'monitor'
     | 'promotion'
     | 'lookup';
   /** `connecting` and `broken` carry nothing, and `impaired` has added latency or packet loss. */
   readonly state: 'up' | 'impaired' | 'connecting' | 'broken';
+  /** Present if the link is broken because the network drops its packets. */
+  readonly isCut?: true;
   readonly label?: Phrase;
   /** The link's share of the clients' requests, if the picture shows the load. */
   readonly share?: number;
   /** The progress of a full sync on a replication link. */
   readonly syncShare?: number;
-  /** The shard of a replication link. */
+  /** The shard of a replication link, or of the node to which a client's link leads. */
   readonly shard?: number;
 }
 
@@ -163,17 +188,37 @@ export interface LoadModel {
   readonly isScaleModel: boolean;
 }
 
+export interface MapRange extends CachedRange {
+  /** The shard of the cached node, or -1. */
+  readonly shard: number;
+}
+
 /** One instance of the clients. It has its own card if there are several. */
 export interface InstanceModel {
   readonly isPaused: boolean;
+  /** The number of its simulated clients. */
+  readonly count: number;
+  /** The slot map that it has cached, or null if it needs none. */
+  readonly map: readonly MapRange[] | null;
   /** The only side of the partition that it reaches, or -1. */
   readonly band: number;
   readonly phrases: readonly Phrase[];
 }
 
+/** What a lesson step's parts mean for the layout. */
+export interface Staging {
+  readonly hasBar: boolean;
+  /** Whether the learner's client, with its commands, takes the place of the clients. */
+  readonly hasConsole: boolean;
+  /** Whether a card has several values for each key. */
+  readonly isWide: boolean;
+}
+
 export interface CardsModel {
   readonly names: readonly string[];
   readonly cards: readonly Card[];
+  readonly lanes: readonly LaneModel[];
+  readonly sentinels: readonly number[];
   /** The sides of the network partition, or a single band. */
   readonly bands: readonly Band[];
   /**
@@ -181,16 +226,14 @@ export interface CardsModel {
    * without a partition, a band for each machine, if there are any.
    */
   readonly places: readonly Band[];
-  /** Each node's machine or network, for when they have no bands. */
+  /** Each node's site, machine or network, for when they have no bands. */
   readonly placeNames: readonly (Phrase | null)[];
-  /** Whether the user drew the partition as a horizontal line. */
-  readonly prefersRows: boolean;
   /** The number of lines that a server's card needs for the picture's subject. */
   readonly lines: number;
   /** Whether the picture keeps room for piles, even while there are none. */
   readonly hasPiles: boolean;
   readonly piles: readonly PileModel[];
-  /** Most urgent first. Each is also a line of its node's card. */
+  /** Most urgent first. */
   readonly meters: readonly MeterModel[];
   readonly links: readonly CardLink[];
   /** The number of clients and how they fare. Empty if they have no common card. */
@@ -208,5 +251,5 @@ export interface CardsModel {
   /** Whether there are too many nodes for cards, so that the model has only those of one shard. */
   readonly isOneShard: boolean;
   /** Set if a lesson step has chosen the parts of the picture. */
-  readonly staging: (Staging & { readonly hasBar: boolean }) | null;
+  readonly staging: Staging | null;
 }

@@ -32,7 +32,6 @@ import type { TypedCommand } from '../../../../model/protocol/TypedData.ts';
 import { isOverruled } from '../../../../analysis/runs/ownership.ts';
 import type { FollowedWrite, Marks, TimeoutMark } from '../../../../model/protocol/Marks.ts';
 import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
-import type { DrawnLine } from '../drawnLine.ts';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 
 /** More nodes than this have small cards, which only have a header. */
@@ -68,7 +67,8 @@ export interface RunAtMoment {
   readonly isConsoleOpen?: boolean;
   /** Whether the user can send commands from the picture. */
   readonly canSend?: boolean;
-  readonly drawnLine?: DrawnLine | null;
+  /** A node that the user has put on the left side of the partition. */
+  readonly leftNode?: number | null;
 }
 
 export class CardsMoment {
@@ -164,6 +164,10 @@ export class CardsMoment {
 
   isInstancePaused(instance: number): boolean {
     return (this.summary.clients.instances?.[instance]?.pausedSinceUs ?? null) !== null;
+  }
+
+  isInstancePoweredOff(instance: number): boolean {
+    return this.summary.clients.instances?.[instance]?.poweredOffSinceUs !== undefined;
   }
 
   shows(part: Part): boolean {

@@ -22,6 +22,10 @@ const FIGURES: ReadonlySet<string> = new Set([
   'last',
   'share',
   'shares',
+  'map',
+  'solid',
+  'hollow',
+  'atRisk',
 ]);
 
 export class CardsSampler {

@@ -5,7 +5,7 @@ import { runStore } from '../../../store/run.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { Card, CardCut } from './CardsModel.ts';
 import type { FittedCut } from './fitCuts.ts';
-import styles from './NodeCard.module.css';
+import styles from './CutMarks.module.css';
 import { longestOf } from './Phrase.ts';
 
 interface CutMarksProps {
@@ -14,12 +14,12 @@ interface CutMarksProps {
   readonly isInteractive: boolean;
 }
 
-/** The marks of the cuts at the end of a card's header. Each leads to its first link in the mesh. */
+/** The marks of the cuts of a card. Each leads to its first link in the mesh. */
 export function CutMarks({ card, cuts, isInteractive }: CutMarksProps) {
   const t = useT();
   const Mark = isInteractive ? 'button' : 'span';
   return (
-    <p className={styles.cuts}>
+    <span className={styles.cuts}>
       {cuts.map(({ cut, text, width }) => {
         const says = t('cards.cutMark', { name: card.name, cut: longestOf(t, cut.says) });
         return (
@@ -38,7 +38,7 @@ export function CutMarks({ card, cuts, isInteractive }: CutMarksProps) {
           </Mark>
         );
       })}
-    </p>
+    </span>
   );
 }
 

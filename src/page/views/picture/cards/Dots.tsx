@@ -7,11 +7,13 @@ import { waypointsOf } from '../../../charts/cards/routeMotion.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import styles from './Arrows.module.css';
 import type { CardLink } from './CardsModel.ts';
+import { hueOfShard } from '../../shared/chart/hueOf.ts';
+import { routeOf } from './chooseLinks.ts';
 import { keyframesOf } from './keyframesOf.ts';
 import { listDots, type LinkDots } from './listDots.ts';
 import type { PictureSource } from './PictureSource.ts';
 
-const TRAVEL_MS = 1_100;
+const TRAVEL_MS = 1_700;
 /** The dots of neighbouring links are this share of the way apart, so that they do not move in step. */
 const STAGGER = 0.37;
 
@@ -26,11 +28,12 @@ export function Dots({ source, router, links, fontPx }: DotsProps) {
   // The dots are compared as text, so that they render only when their number changes.
   const read = (): string => JSON.stringify(listDots(source, links, router));
   const listed = useSyncExternalStore(source.subscribe, read, () => '[]');
-  return (JSON.parse(listed) as readonly LinkDots[]).flatMap(({ from, to, kind, count }) =>
+  return (JSON.parse(listed) as readonly LinkDots[]).flatMap(({ from, to, kind, shard, count }) =>
     Array.from({ length: count }, (_, dot) => (
       <Dot
         key={`${kind} ${from} ${to} ${dot}`}
-        {...{ router, from, to, kind, fontPx }}
+        {...{ router, from, to, kind, shard, fontPx }}
+        isReply={kind === 'client' && dot % 2 === 1}
         phase={Math.abs(to) * STAGGER + dot / count}
       />
     )),
@@ -40,19 +43,30 @@ export function Dots({ source, router, links, fontPx }: DotsProps) {
 interface DotProps extends Omit<LinkDots, 'count'>, Pick<DotsProps, 'router' | 'fontPx'> {
   /** The share of the way that the dot has come at the start of the document's timeline. */
   readonly phase: number;
+  readonly isReply: boolean;
 }
 
-const Dot = memo(function Dot({ router, from, to, kind, fontPx, phase }: DotProps) {
+const Dot = memo(function Dot({ router, from, to, kind, shard, fontPx, phase, isReply }: DotProps) {
   const dot = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
+    const route = routeOf(router, { kind, from, to }) ?? [];
     const timing = { duration: TRAVEL_MS, iterations: Infinity, iterationStart: phase };
     const animation = dot.current?.animate(
-      keyframesOf(waypointsOf(router.route(from, to) ?? []), fontPx),
+      keyframesOf(waypointsOf(isReply ? route.toReversed() : route), fontPx),
       timing,
     );
     // A common start keeps the dots of a link evenly spaced, whenever each of them was added.
     if (animation) animation.startTime = 0;
     return () => animation?.cancel();
-  }, [router, from, to, fontPx, phase]);
-  return <i ref={dot} className={styles.dot} data-dot={`${kind} ${from} ${to}`} aria-hidden />;
+  }, [router, from, to, kind, fontPx, phase, isReply]);
+  return (
+    <i
+      ref={dot}
+      className={styles.dot}
+      style={hueOfShard(shard)}
+      data-reply={isReply || undefined}
+      data-dot={`${kind} ${from} ${to}`}
+      aria-hidden
+    />
+  );
 });

@@ -1,10 +1,13 @@
-import { centreOf } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { pathOf } from '../../../charts/cards/route.ts';
+import { dropTargetsOf } from '../../../charts/lanes/dropTargets.ts';
 import { useT } from '../../shared/language/useT.ts';
+import { GapShape } from './Gaps.tsx';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
-import { dropZoneOf, NEW_SIDE, sideAt, type Gesture } from './useGestures.ts';
+import type { Gesture } from './useGestures.ts';
+
+const GAP_WIDTH = 1.2;
 
 interface GestureMarksProps {
   readonly gesture: Gesture;
@@ -20,20 +23,21 @@ export function GestureMarks({ gesture, layout }: GestureMarksProps) {
         <path d={pathOf(gesture.points)} data-kind={gesture.kind} />
       </svg>
     );
-  const targets = layout.bands.filter((band) => sideAt(layout, centreOf(band)) === gesture.target);
-  return (
-    <>
-      <p
-        className={styles.dropZone}
-        style={styleOf(dropZoneOf(layout))}
-        data-target={gesture.target === NEW_SIDE || undefined}
-      >
-        {t(gesture.nodes.some((end) => end < 0) ? 'cards.dropInstance' : 'cards.dropNew')}
-      </p>
-      {gesture.target !== null &&
-        targets.map((band, at) => (
-          <div key={at} className={styles.dropBand} style={styleOf(band)} />
-        ))}
-    </>
-  );
+  const isClient = gesture.nodes.some((end) => end < 0);
+  return dropTargetsOf(layout, isClient).map(({ box, side, edge }, at) => {
+    const isTarget = side === gesture.target?.side && edge === gesture.target.edge;
+    if (edge === null)
+      return isTarget && <div key={at} className={styles.dropBand} style={styleOf(box)} />;
+    const x = edge === 'left' ? box.width - GAP_WIDTH / 2 : box.x - GAP_WIDTH / 2;
+    return (
+      <div key={at}>
+        <p className={styles.dropZone} style={styleOf(box)} data-target={isTarget || undefined}>
+          {t(isClient ? 'cards.dropInstance' : 'cards.dropNew')}
+        </p>
+        {!isClient && (
+          <GapShape box={{ ...box, x, width: GAP_WIDTH }} label={t('cards.partition')} />
+        )}
+      </div>
+    );
+  });
 }

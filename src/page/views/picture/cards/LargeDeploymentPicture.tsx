@@ -1,8 +1,8 @@
 import { useMemo, useRef, type ReactNode } from 'react';
-import { ADD_MENU_WIDTH } from '../../../charts/cards/placeFrame.ts';
-import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
+import { ADD_MENU_WIDTH } from '../../../charts/lanes/placeClients.ts';
+import { isPhoneRoom, type Room } from '../../../charts/lanes/layoutLanes.ts';
 import { AddButtons } from '../build/lazyAddButtons.ts';
-import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
+import { shapesOf, withoutClients } from './arrangeCards.ts';
 import { Bar } from './Bar.tsx';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { longestOf } from './Phrase.ts';
@@ -52,11 +52,7 @@ export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
 function OneShard({ model: whole, ...rest }: ShardProps) {
   const frame = useRef<HTMLDivElement>(null);
   const model = useMemo(() => withoutClients(whole), [whole]);
-  const arranged = useArranged(
-    shapesOf(model, useFit(), { hasBar: false }),
-    useRoom(frame),
-    arrangeAll,
-  );
+  const arranged = useArranged(shapesOf(model, useFit(), { hasBar: false }), useRoom(frame));
   return (
     <div ref={frame} className={styles.shard}>
       {arranged && <CardSurface {...rest} model={model} arranged={arranged} isAside />}

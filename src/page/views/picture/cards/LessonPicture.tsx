@@ -11,7 +11,6 @@ import { useOffersAdding } from '../../../store/offersOperations.ts';
 import { useRun } from '../../../store/run.ts';
 import { KeySlotFrame } from '../bar/KeySlotFrame.tsx';
 import { AddButtons } from '../build/lazyAddButtons.ts';
-import { arrangeStaged as arrange } from './arrangeStaged.ts';
 import styles from './Picture.module.css';
 import { RunPicture } from './Picture.tsx';
 import { ConsoleCard } from './ConsoleCard.tsx';
@@ -42,7 +41,7 @@ export function LessonPicture({ shown, drawing }: LessonPictureProps): ReactNode
             {drawing}
           </div>
         ) : (
-          <RunPicture staged={{ arrange, Console: ConsoleCard }} />
+          <RunPicture Console={ConsoleCard} />
         )}
       </KeySlotFrame>
       {canAdd && (

@@ -8,28 +8,31 @@ import type { CardsModel } from './CardsModel.ts';
 import { chooseLinks } from './chooseLinks.ts';
 import { Dots } from './Dots.tsx';
 import { Piles } from './marks/Piles.tsx';
-import type { PlacedPiles } from './marks/placePiles.ts';
+import { boxesOfPiles, type PlacedPile } from './marks/placePiles.ts';
 import { Messages } from './messages/Messages.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
 import { Notes } from './Notes.tsx';
-import { placeNotes, type PlacedNotes } from './placeNotes.ts';
+import { NoEntrySigns } from './NoEntrySigns.tsx';
+import type { PlacedNotes } from './placeNotes.ts';
+import { outletsOf } from './clientSpans.ts';
 
 interface LinksProps {
   readonly source: PictureSource;
   readonly model: CardsModel;
   readonly layout: CardsLayout;
-  readonly placed: PlacedPiles;
+  readonly placed: readonly PlacedPile[];
+  readonly notes: PlacedNotes;
   readonly isMain: boolean;
   /** Changes whenever a card moves. The links then wait until it has arrived. */
   readonly motionKey: string;
 }
 
 /** Everything between the cards: the arrows, the messages that travel along them, and the piles. */
-export function Links({ source, model, layout, placed, isMain, motionKey }: LinksProps) {
+export function Links(props: LinksProps) {
+  const { source, model, layout, placed, notes, isMain, motionKey } = props;
   const { isInteractive } = source;
-  const notes = placeNotes(model, layout);
-  const router = useRouter(layout, model, placed, notes);
+  const router = useRouter(props);
   const node = useSelection(({ group }) => (isInteractive && group.length === 1 ? group[0] : -1));
   const chosen = useSelection(({ link }) => (isInteractive ? link : null));
   const highlights = useHighlights();
@@ -45,9 +48,11 @@ export function Links({ source, model, layout, placed, isMain, motionKey }: Link
     <div key={motionKey} className={styles.links} data-links>
       <Arrows
         {...{ layout, router, links, chosen, highlighted, isInteractive }}
+        cards={model.cards}
         names={model.names}
       />
-      <Piles {...placed} names={model.names} isInteractive={isInteractive} />
+      <NoEntrySigns {...{ layout, router, links }} cards={model.cards} />
+      <Piles piles={placed} names={model.names} isInteractive={isInteractive} />
       <Notes {...notes} />
       {!layout.isDense && <Dots {...{ source, router, links }} fontPx={layout.fontPx} />}
       <Messages {...{ source, layout, router, links, isMain }} />
@@ -55,18 +60,20 @@ export function Links({ source, model, layout, placed, isMain, motionKey }: Link
   );
 }
 
-function useRouter(
-  layout: CardsLayout,
-  model: CardsModel,
-  { piles }: PlacedPiles,
-  notes: PlacedNotes,
-): Router {
-  const boxes = [...piles, notes.slot, notes.meter].flatMap((part) => part?.box ?? []);
+function useRouter({ layout, model, placed, notes }: LinksProps): Router {
+  const tags = layout.cards.flatMap(({ node, lane, tags: box }) =>
+    box && (lane < 0 || model.meters.some((meter) => meter.node === node)) ? box : [],
+  );
+  const boxes = [
+    ...boxesOfPiles(placed),
+    ...tags,
+    ...[notes.slot, notes.meter].flatMap((part) => part?.box ?? []),
+  ];
   const text = JSON.stringify({
     sources: model.links.flatMap(({ kind, from, to }) =>
       kind === 'replication' ? [[to, from]] : [],
     ),
-    sentinels: model.bands.flatMap(({ sentinels }) => sentinels),
+    outlets: outletsOf(model, layout),
     occupied: boxes,
   } satisfies Wiring);
   return useMemo(() => new Router(layout, JSON.parse(text) as Wiring), [layout, text]);

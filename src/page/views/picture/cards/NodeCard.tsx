@@ -1,3 +1,4 @@
+import { Pause } from 'lucide-react';
 import { memo, type CSSProperties, type MouseEvent } from 'react';
 import type { PlacedCard } from '../../../charts/cards/CardsLayout.ts';
 import type { Point } from '../../../charts/hitTest.ts';
@@ -14,8 +15,10 @@ import { describeNode } from '../describeNode.ts';
 import { selectClicked } from '../gestures.ts';
 import { CardLines } from './CardLines.tsx';
 import type { Card } from './CardsModel.ts';
-import { cutsOn, fitCard, hasRoomForMenu, paddingOf, type FittedCard } from './fitCard.ts';
-import { widthOfCuts } from './fitCuts.ts';
+import { fitCard, paddingOf, type FittedCard } from './fitCard.ts';
+import type { MeterModel } from './marks/MarkModels.ts';
+import { Meter } from './marks/Meter.tsx';
+import { Crown, StoppedMark } from '../NodeGlyphs.tsx';
 import styles from './NodeCard.module.css';
 import { longestOf, type Phrase } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
@@ -37,14 +40,17 @@ interface NodeCardProps {
   readonly offset: Point | null;
   /** The kinds of the node's piles that have a caption, which the card need not repeat. */
   readonly captioned: string;
+  /** The node's meter, if it stands below the card. */
+  readonly meter: MeterModel | undefined;
+  readonly isStaged: boolean;
   readonly isInteractive: boolean;
   /** Whether the card belongs to the keyboard's list of nodes. */
   readonly isMain: boolean;
 }
 
-/** One node: its name, role and badges in the header, and its data or its opinion below. */
+/** One node: its name, role and data, with its timer at one corner and its badges at the bottom. */
 export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
-  const { place, machine, offset, captioned, isInteractive, isMain } = props;
+  const { place, machine, offset, captioned, meter, isStaged, isInteractive, isMain } = props;
   const card = withoutCaptioned(props.card, captioned);
   const { node } = card;
   const fit = useFit();
@@ -53,13 +59,11 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
   const isHovered = useSelection((selection) => isInteractive && selection.hoverNode === node);
   const isHighlighted = useIsHighlighted(card.name) && isInteractive;
   if (place === undefined) return null;
-  const hasButtons =
-    (isOnly || isHovered) && offset === null && hasRoomForMenu(card, place.width, fit);
-  const cuts = cutsOn(card, place.width, fit);
-  const fitted = fitCard(card, place, machine, fit, hasButtons);
+  const fitted = fitCard(card, place, { machine, isStaged, hasMeter: meter !== undefined }, fit);
   const padding = paddingOf(place.width);
-  const width = place.width - 2 * padding - 0.2;
   const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
+  const isPaused = card.badges.some(({ key }) => key === 'cards.paused');
+  const tags = <Tags {...{ card, fitted, isInteractive }} />;
   return (
     <li
       className={styles.card}
@@ -68,14 +72,15 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
           ...styleOf(moved),
           ...hueOfShard(card.shard),
           '--padding': `${padding}em`,
-          '--cuts': `${widthOfCuts(cuts)}em`,
         } as CSSProperties
       }
       data-testid="node-card"
       data-card={node}
       data-look={card.look}
-      data-paused={card.badges.some(({ key }) => key === 'cards.paused') || undefined}
-      data-buttons={hasButtons || undefined}
+      data-shape={place.lane < 0 ? 'round' : place.lines === 0 ? 'thin' : undefined}
+      data-paused={isPaused || undefined}
+      data-replaced={card.role.key === 'cards.role_oldMaster' || undefined}
+      data-candidate={(meter?.kind === 'votes' && card.look !== 'master') || undefined}
       data-selected={isSelected || undefined}
       data-highlighted={isHighlighted || undefined}
       data-subject={card.isSubject}
@@ -88,17 +93,28 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
     >
       {isInteractive && <SelectButton {...{ node, isSelected, isMain }} />}
       <div className={styles.face}>
-        <Header {...fitted} ring={card.ring} />
+        <p className={styles.header}>
+          <Title {...fitted} />
+          {place.tags === null && tags}
+          <Glyph look={card.look} isPaused={isPaused} />
+        </p>
+        {place.lines === 0 && <CpuLine lines={card.lines} />}
         {place.lines > 0 && (
-          <CardLines
-            {...{ card, width }}
-            lines={fitted.lines}
-            plotsLag={isInteractive && captioned.includes('lacking')}
-          />
+          <CardLines card={card} lines={fitted.lines} width={place.width - 2 * padding} />
         )}
       </div>
-      {cuts.length > 0 && <CutMarks {...{ card, cuts, isInteractive }} />}
-      {hasButtons && <CardActions card={card} width={fitted.spare} />}
+      {card.ring && <Timer ring={card.ring} />}
+      {place.tags && (
+        <div
+          className={styles.tags}
+          data-tags
+          style={styleOf({ ...place.tags, x: place.tags.x - place.x, y: place.tags.y - place.y })}
+        >
+          {meter && <Meter meter={meter} width={place.tags.width} isOnCard />}
+          {tags}
+        </div>
+      )}
+      {(isOnly || isHovered) && offset === null && <CardActions card={card} place={place} />}
     </li>
   );
 });
@@ -109,19 +125,57 @@ function withoutCaptioned(card: Card, captioned: string): Card {
   return { ...card, lines };
 }
 
-function Header({ name, role, badges, icons, ring }: FittedCard & { readonly ring: Card['ring'] }) {
-  const t = useT();
-  const says = ring && longestOf(t, ring.says);
+function Title({ name, nameScale, status, role }: FittedCard) {
   return (
-    <p className={styles.header}>
-      <b className={styles.name} data-name>
+    <>
+      <b className={styles.name} style={{ fontSize: `${nameScale}em` }} data-name>
         {name}
       </b>{' '}
-      <span className={styles.role}>{role}</span>
-      {badges.map(({ text, tone, isLag }, at) => (
+      {status && <span className={styles.status}>{status} </span>}
+      <span className={styles.role}>{role}</span>{' '}
+    </>
+  );
+}
+
+/** A thin card has no room for a gauge, so its bottom edge shows the CPU time in use. */
+function CpuLine({ lines }: Pick<Card, 'lines'>) {
+  const [share] = lines.flatMap((line) => (line.kind === 'cpu' ? line.shares : []));
+  return share !== undefined && <i className={styles.cpu} style={{ width: `${100 * share}%` }} />;
+}
+
+function Glyph({ look, isPaused }: Pick<Card, 'look'> & { readonly isPaused: boolean }) {
+  if (look === 'master') return <Crown className={styles.glyph} />;
+  if (look !== 'stopped') return null;
+  return isPaused ? (
+    <Pause className={styles.glyph} fill="currentColor" aria-hidden />
+  ) : (
+    <StoppedMark className={styles.glyph} />
+  );
+}
+
+function Timer({ ring }: { readonly ring: NonNullable<Card['ring']> }) {
+  const says = longestOf(useT(), ring.says);
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an img cannot contain a drawing
+    <span className={styles.timer} role="img" aria-label={says} title={says} data-part>
+      <Ring {...ring} />
+    </span>
+  );
+}
+
+interface TagsProps extends Pick<NodeCardProps, 'card' | 'isInteractive'> {
+  readonly fitted: FittedCard;
+}
+
+function Tags({ card, fitted: { cuts, badges, icon }, isInteractive }: TagsProps) {
+  return (
+    <>
+      {cuts.length > 0 && <CutMarks {...{ card, cuts, isInteractive }} />}
+      {badges.map(({ text, whole, tone, isLag }, at) => (
         <span
           key={at}
           className={styles.badge}
+          title={whole}
           data-tone={tone}
           data-testid={isLag ? 'replication-lag' : undefined}
         >
@@ -129,14 +183,8 @@ function Header({ name, role, badges, icons, ring }: FittedCard & { readonly rin
           {text}
         </span>
       ))}
-      {icons.map((icon) => icon !== 'ring' && <SquareIcon key={icon} kind={icon} />)}
-      {ring && icons.includes('ring') && (
-        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an img cannot contain a drawing
-        <span role="img" aria-label={says} title={says} data-part>
-          <Ring {...ring} />
-        </span>
-      )}
-    </p>
+      {icon && <SquareIcon kind={icon} />}
+    </>
   );
 }
 

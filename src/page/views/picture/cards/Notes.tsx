@@ -1,4 +1,4 @@
-import { Parts } from './Bands.tsx';
+import { Parts } from './Parts.tsx';
 import { Meter } from './marks/Meter.tsx';
 import type { PlacedNotes } from './placeNotes.ts';
 import styles from './Picture.module.css';
@@ -7,7 +7,7 @@ import { styleOf } from './styleOf.ts';
 /** Two lines hold this many times the text of one, because a word that does not fit leaves a gap. */
 const TWO_LINES = 1.5;
 
-/** The texts beside the clients: the slot of a key, and a meter that has no room on its card. */
+/** The sentence about a key's slot, and the meter of a thin card. */
 export function Notes({ slot, meter }: PlacedNotes) {
   return (
     <>

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
 import { failedStartsOf } from '../../../store/lab/labMachines.ts';
@@ -6,9 +6,10 @@ import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useOffersAdding } from '../../../store/offersOperations.ts';
 import { useRun, isOutOfService } from '../../../store/run.ts';
+import { useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { WithSuspects } from './suspects/WithSuspects.tsx';
-import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
+import { shapesOf } from './arrangeCards.ts';
 import { CardsSampler } from './CardsSampler.ts';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { followShard } from './followShard.ts';
@@ -29,20 +30,15 @@ const LargeDeploymentPicture = lazyComponent(() =>
   import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
 );
 
-/** The parts that only a lesson needs, which the first screen does not load. */
-interface Staged extends Pick<SurfaceProps, 'Console'> {
-  readonly arrange: typeof arrangeAll;
-}
-
 /** The picture of the open run. It fills its parent. */
-export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
+export function RunPicture(props: Pick<PictureProps, 'Console'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isEmpty = useRun(({ summary }) => summary?.nodes.every(isRemoved) === true);
   const hasFailedStart = useRun(({ summary }) => Boolean(failedStartsOf(summary)?.length));
   const isHarmless = useRun(isOutOfService);
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
-  const canAdd = useOffersAdding() && props.staged === undefined;
+  const canAdd = useOffersAdding() && props.Console === undefined;
   useEffect(followShard, [generation]);
   // The large-cluster view requests these only while it draws them.
   useEffect(
@@ -72,30 +68,34 @@ interface PictureProps {
   readonly drawing?: ReactNode;
   /** Whether to show only the drawing, as for one node's view. The cards always show the actual state. */
   readonly hidesCards?: boolean;
-  /** Whether to show only the cards, without the slot bar and the clients. */
-  readonly isCompact?: boolean;
   /** Whether the picture has the buttons that add nodes. */
   readonly canAdd?: boolean;
   /** Whether nothing is red, because a lab is being built or has been shut down. */
   readonly isHarmless?: boolean;
-  readonly staged?: Staged;
+  /** The card of a learner's commands, which only a lesson loads. */
+  readonly Console?: SurfaceProps['Console'];
 }
 
 /** Shows the nodes as cards or, in a large cluster, as a drawing beside the cards of one shard. */
 export function Picture(props: PictureProps) {
-  const { source, drawing, hidesCards = false, isCompact = false, canAdd = false, staged } = props;
+  const { source, drawing, hidesCards = false, canAdd = false, Console } = props;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const sampler = useMemo(() => new CardsSampler(source), [source]);
-  const whole = useSyncExternalStore(sampler.subscribe, sampler.model);
-  const model = useMemo(
-    () => (isCompact && whole ? withoutClients(whole) : whole),
-    [isCompact, whole],
+  const model = useSyncExternalStore(sampler.subscribe, sampler.model);
+  const [isShown, setShown] = useState(false);
+  const barToggle = source.isInteractive
+    ? { isShown, toggle: () => setShown(!isShown) }
+    : undefined;
+  const selected = useSelection(({ group }) =>
+    source.isInteractive && group.length === 1 ? (group[0] ?? -1) : -1,
   );
   const fit = useFit();
   const isWhole = model !== null && !model.isOneShard && !hidesCards;
-  const shapes = isWhole ? shapesOf(model, fit, { hasBar: !isCompact, canAdd }) : null;
-  const arranged = useArranged(shapes, room, staged?.arrange ?? arrangeAll);
+  const shapes = isWhole
+    ? shapesOf(model, fit, { hasBar: isShown || undefined, canAdd, selected })
+    : null;
+  const arranged = useArranged(shapes, room);
   const isDrawingOnly = hidesCards || Boolean(model?.staging);
   const isReady = model !== null && room !== null;
   const form = arranged ? 'cards' : 'large';
@@ -108,9 +108,7 @@ export function Picture(props: PictureProps) {
       data-harmless={props.isHarmless || undefined}
       aria-busy={!isReady}
     >
-      {isReady && arranged && (
-        <CardSurface {...{ source, model, arranged }} Console={staged?.Console} />
-      )}
+      {isReady && arranged && <CardSurface {...{ source, model, arranged, Console, barToggle }} />}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
         <LargeDeploymentPicture {...{ source, model, room, drawing, canAdd }} />

@@ -19,7 +19,7 @@ import { consoleStore, type ConsoleLogState } from '../../../store/console/conso
 import { isNarrowNow } from '../../../ui/useMedia.ts';
 import { terminalStore } from '../../../store/terminal/terminals.ts';
 import { youStore } from '../../../store/you/youBox.ts';
-import { drawnLine } from '../drawnLine.ts';
+import { leftNode } from '../leftNode.ts';
 
 export interface PicturePlayback {
   readonly isPlaying: boolean;
@@ -70,7 +70,7 @@ export const OPEN_RUN: PictureSource = {
       shown: shownParts(lesson),
       subject: wantedSubject(),
       canSend: behaviourOf(setup).hasConsole && !isInLesson,
-      drawnLine: drawnLine(),
+      leftNode: leftNode(),
       isConsoleOpen: isConsoleInUse() && !isInLesson,
     };
   },

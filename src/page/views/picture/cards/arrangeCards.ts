@@ -1,15 +1,10 @@
 /** Turns the model into shapes, and chooses the one that fits the room. */
-import type {
-  CardsLayout,
-  CardsShape,
-  ClientShape,
-  Staging,
-} from '../../../charts/cards/CardsLayout.ts';
+import type { CardsLayout, CardsShape, ClientShape } from '../../../charts/cards/CardsLayout.ts';
 import { CONSOLE_END, instanceEnd } from '../../../charts/cards/clientEnds.ts';
-import { layoutCards, type Room } from '../../../charts/cards/layoutCards.ts';
+import { layoutLanes, type Room } from '../../../charts/lanes/layoutLanes.ts';
 import { CLIENT_END } from '../../../../model/protocol/Frame.ts';
-import type { Band, CardsModel } from './CardsModel.ts';
-import { NAME_SCALE, NAME_WIDTH_MAX } from './fitCard.ts';
+import type { Band, Card, CardsModel } from './CardsModel.ts';
+import { NAME_SCALES, NAME_WIDTH_MAX } from './fitCard.ts';
 import { NO_CLIENTS } from './readClients.ts';
 import type { Fit } from './useFit.ts';
 
@@ -18,9 +13,9 @@ export const SEPARATOR_WIDTH = 1.1;
 
 export interface Shapes {
   readonly plain: CardsShape;
-  /** The shape with a band for each machine or network, if there are any. */
+  /** The shape with a column for each site, machine or network, if there are any. */
   readonly places: CardsShape | null;
-  readonly staging: Staging | null;
+  readonly hasSites: boolean;
 }
 
 export interface Arranged {
@@ -29,89 +24,88 @@ export interface Arranged {
 }
 
 interface Extras {
-  readonly hasBar?: boolean;
+  /** Whether the bar is drawn. By default, it is drawn if nothing else in the picture replaces it. */
+  readonly hasBar?: boolean | undefined;
   readonly canAdd?: boolean;
+  /** The only selected node, whose lane is enlarged if the lanes are thin. */
+  readonly selected?: number;
 }
 
-export function shapesOf(
-  model: CardsModel,
-  fit: Fit,
-  { hasBar = true, canAdd = false }: Extras = {},
-): Shapes {
-  const { bar, staging, cards } = model;
-  const hasSentinels = model.bands.some(({ sentinels }) => sentinels.length > 0);
-  const nameWidth = Math.max(...cards.map(({ name }) => fit.measure(name, true))) * NAME_SCALE;
-  const shapeOf = (bands: readonly Band[], dividerWidth: number): CardsShape => ({
-    bands: bands.map(({ stacks, sentinels, side }) => ({
-      stacks,
-      sentinels,
-      ...(side !== undefined && { side }),
-    })),
-    dividerWidth,
-    prefersRows: model.prefersRows,
+export function shapesOf(model: CardsModel, fit: Fit, extras: Extras = {}): Shapes {
+  const { bar, staging, cards, sentinels } = model;
+  const widthOf = (some: readonly Card[]): number =>
+    Math.min(
+      NAME_WIDTH_MAX,
+      Math.max(0, ...some.map(({ name }) => fit.measure(name, true))) * NAME_SCALES.small,
+    );
+  const shapeOf = (bands: readonly Band[], isPartition: boolean): CardsShape => ({
+    lanes: model.lanes.map(({ shard, members }) => ({ shard, members })),
+    bands: bands.map(({ nodes, side = 0 }, at) => ({ nodes, side: isPartition ? at : side })),
+    sentinels,
+    clients: listClients(model),
     lines: model.lines,
-    nameWidth: Math.min(NAME_WIDTH_MAX, nameWidth),
-    // The Sentinels' lines and cards show which master they name.
-    bar: (staging?.hasBar ?? (hasBar && (bar.kind === 'slots' || !hasSentinels))) ? bar.kind : null,
-    clients: listClients(model).map((client) => ({
-      ...client,
-      band: bandOfClient(client, bands, model),
-    })),
+    nameWidth: widthOf(cards.filter(({ shard }) => shard >= 0)),
+    sentinelNameWidth: widthOf(cards.filter(({ shard }) => shard < 0)),
+    enlarged: cards.find(({ node }) => node === extras.selected)?.shard ?? -1,
+    isStaged: staging !== null,
+    isWide: staging?.isWide === true,
+    hasSlots: bar.kind === 'slots',
+    bar: chooseBar(model, extras.hasBar),
     hasPiles: model.hasPiles,
-    hasMeters: hasSentinels || bar.kind === 'slots',
+    hasMeters: sentinels.length > 0 || bar.kind === 'slots',
     hasSlotNote: model.keySlot !== null,
     hasLoadLegend: model.load !== null,
-    canAdd,
+    canAdd: extras.canAdd === true,
   });
-  const dividerWidth = Math.ceil(fit.measure(fit.t('cards.partition'), true)) + 2.4;
-  if (hasSites(model)) return { plain: shapeOf(model.places, dividerWidth), places: null, staging };
   return {
-    plain: shapeOf(model.bands, dividerWidth),
-    places: model.places.length > 0 ? shapeOf(model.places, 0) : null,
-    staging,
+    plain: shapeOf(model.bands, true),
+    places: model.places.length > 0 ? shapeOf(model.places, false) : null,
+    hasSites: model.places[0]?.site !== undefined,
   };
 }
 
-export function hasSites({ places }: CardsModel): boolean {
-  return places[0]?.site !== undefined;
+/** The lanes' heads and the clients' maps show the slots, and the Sentinels' lines show the master. */
+function chooseBar(model: CardsModel, wanted: boolean | undefined): CardsShape['bar'] {
+  const { bar, staging, sentinels } = model;
+  if (wanted === false) return null;
+  if (wanted === true || staging?.hasBar) return bar.kind;
+  if (staging !== null || sentinels.length > 0) return null;
+  if (bar.kind === 'master') return bar.kind;
+  const hasHoles = bar.segments.some(({ owner }) => owner < 0);
+  return hasHoles ? 'slots' : 'slotsIfNoMap';
 }
 
-/**
- * A client moves to the side of the partition that it reaches. That would move the cards of the sites,
- * so it stays above them, unless there are several instances, which only their places tell apart.
- */
-function bandOfClient({ band }: ClientShape, bands: readonly Band[], model: CardsModel): number {
-  if (!hasSites(model)) return band;
-  return model.instances.length > 1 ? bands.findIndex(({ side }) => side === band) : -1;
-}
-
-function listClients({
-  you,
-  clients,
-  instances,
-  hasApplication,
-  staging,
-}: CardsModel): readonly ClientShape[] {
+function listClients(model: CardsModel): readonly ClientShape[] {
+  const { you, clients, instances, hasApplication, staging } = model;
   const several = instances.length > 1 ? instances : [];
   const kind = staging?.hasConsole ? 'console' : hasApplication ? 'application' : 'clients';
-  const band = kind === 'console' || several.length > 0 ? -1 : (instances[0]?.band ?? -1);
+  const only = kind === 'console' || several.length > 0 ? undefined : instances[0];
+  const common = {
+    end: CLIENT_END,
+    kind,
+    side: only?.band ?? -1,
+    hasMap: Boolean(only?.map),
+  } as const;
   return [
-    ...(you === null ? [] : [{ end: CONSOLE_END, kind: 'you', band: you.band } as const]),
-    ...(clients.length > 0 || kind === 'console' ? [{ end: CLIENT_END, kind, band } as const] : []),
+    ...(you === null
+      ? []
+      : [{ end: CONSOLE_END, kind: 'you', side: you.band, hasMap: false } as const]),
+    ...(clients.length > 0 || kind === 'console' ? [common] : []),
     ...several.map(
-      (one, at) => ({ end: instanceEnd(at), kind: 'instance', band: one.band }) as const,
+      ({ band, map }, at) =>
+        ({ end: instanceEnd(at), kind: 'instance', side: band, hasMap: map !== null }) as const,
     ),
   ];
 }
 
-/** Machines and networks are bands if they fit side by side at no cost to the cards, and otherwise badges. */
-export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged {
-  const banded = places && layoutCards(places, room);
+/** Sites are columns if they fit the width, and machines and networks if they also leave the cards their lines. */
+export function arrangeAll({ plain, places, hasSites }: Shapes, room: Room): Arranged {
+  const banded = places && (hasSites || !plain.isStaged) ? layoutLanes(places, room) : null;
   const hasPlaceBands =
     banded !== null &&
-    banded.cards.every(({ lines }) => lines > 0) &&
-    banded.bands.every(({ y }) => y === banded.bands[0]?.y);
-  return { layout: hasPlaceBands ? banded : layoutCards(plain, room), hasPlaceBands };
+    banded.width * banded.fontPx < room.widthPx + 1 &&
+    (hasSites || banded.cards.every(({ lane, lines }) => lane < 0 || lines > 0));
+  return { layout: hasPlaceBands ? banded : layoutLanes(plain, room), hasPlaceBands };
 }
 
 export function withoutClients(model: CardsModel): CardsModel {

@@ -1,6 +1,7 @@
 /** The headings of the sites, the machines and the sides of a partition. */
 export const bandsEnglish = {
-  partition: 'Partition',
+  partition: 'Network partition',
+  heal: 'Heal',
   healPartition: 'Network partition: heal it',
   side_majority: 'Majority',
   side_minority: 'Minority',

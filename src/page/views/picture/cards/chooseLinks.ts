@@ -1,9 +1,8 @@
 /** Chooses the links that are drawn, which depends on the size of the cards and on the selection. */
 import { CONSOLE_END, instanceAt } from '../../../charts/cards/clientEnds.ts';
+import type { Route } from '../../../charts/cards/route.ts';
+import type { Router } from '../../../charts/cards/Router.ts';
 import type { CardsModel, CardLink } from './CardsModel.ts';
-
-/** Among small cards, more arrows than this to failing nodes would hide the rest. */
-const FAILING_LINKS_MAX = 3;
 
 /** @param node the only selected node, or -1 */
 export function chooseLinks(
@@ -13,32 +12,46 @@ export function chooseLinks(
   chosen: readonly [number, number] | null,
   highlighted: readonly (readonly [number, number])[] = [],
 ): readonly CardLink[] {
-  const failing = model.links.filter(({ kind, state }) => kind === 'client' && state === 'broken');
+  // The selected node's own lines take the place of its heartbeats.
+  const isReplaced = (link: CardLink): boolean =>
+    link.kind === 'heartbeat' &&
+    (link.from === node ||
+      link.to === node ||
+      [chosen ?? [], ...highlighted].some((ends) => joins(link, ends)));
   const isDrawn = (link: CardLink): boolean => {
     const { kind, from, to } = link;
     if ([node, CONSOLE_END].some((end) => end !== -1 && (from === end || to === end))) return true;
     if (highlighted.some((ends) => joins(link, ends))) return true;
-    // The line of the partition stands for the links that it cuts.
-    if (!model.staging?.isCloseUp && isCutByPartition(model, link)) return false;
-    if (!isDense) return true;
-    if (kind === 'client') return failing.length <= FAILING_LINKS_MAX && failing.includes(link);
-    return kind !== 'vote' && kind !== 'report';
+    // The gap stands for the clients' connections and the Sentinels' lines that it cuts.
+    if (kind !== 'replication' && isCutByPartition(model, link)) return false;
+    return !isDense || (kind !== 'vote' && kind !== 'report' && kind !== 'heartbeat');
   };
-  const links = model.links.filter(isDrawn);
+  const links = model.links.filter((link) => isDrawn(link) && !isReplaced(link));
   const hasPeers = !isDense || model.bar.kind !== 'slots';
   const wanted = chosen ? [chosen, ...highlighted] : highlighted;
   return [...peerLinks({ ...model, links }, hasPeers ? node : -1, wanted), ...links];
 }
 
 function isCutByPartition(
-  { bands, instances }: CardsModel,
-  { from, to, state }: CardLink,
+  { bands, cards, instances, staging }: CardsModel,
+  link: CardLink,
 ): boolean {
-  const sideOf = (end: number): number =>
-    end >= 0
-      ? bands.findIndex(({ nodes }) => nodes.includes(end))
-      : (instances[Math.max(0, instanceAt(end))]?.band ?? -1);
-  return state === 'broken' && sideOf(from) >= 0 && sideOf(from) !== sideOf(to);
+  const { from, to, state } = link;
+  const sideOf = (node: number): number => bands.findIndex(({ nodes }) => nodes.includes(node));
+  if (state !== 'broken' || bands.length < 2) return false;
+  if (from >= 0) return sideOf(from) !== sideOf(to);
+  if (staging?.hasConsole) return false;
+  const side = instances[Math.max(0, instanceAt(from))]?.band ?? -1;
+  const isRunning = cards.some(({ node, look }) => node === to && look !== 'stopped');
+  return side < 0 ? isRunning : side !== sideOf(to);
+}
+
+/** Heartbeats take the short way between two masters of one column, and are not drawn otherwise. */
+export function routeOf(
+  router: Router,
+  { kind, from, to }: Pick<CardLink, 'kind' | 'from' | 'to'>,
+): Route | null {
+  return kind === 'heartbeat' ? router.straight(from, to) : router.route(from, to);
 }
 
 export function joins({ from, to }: CardLink, ends: readonly number[]): boolean {
@@ -65,5 +78,10 @@ function peerLinks(
         all.findIndex((one) => one.includes(from) && one.includes(to)) === at,
     )
     .filter((ends) => ends[0] !== ends[1] && !links.some((link) => joins(link, ends)))
-    .map(([from, to]) => ({ from, to, kind: 'peer', state: isCut(from, to) ? 'broken' : 'up' }));
+    .map(([from, to]) => ({
+      from,
+      to,
+      kind: 'peer',
+      ...(isCut(from, to) ? { state: 'broken', isCut: true } : { state: 'up' }),
+    }));
 }

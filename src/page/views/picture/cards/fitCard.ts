@@ -1,60 +1,61 @@
 /** Decides what a card shows at its size: which lines, which badges, and in which wording. */
+import { TAG_HEIGHT, type PlacedCard } from '../../../charts/cards/CardsLayout.ts';
+import type { StringKey } from '../../../../text/i18n/translate.ts';
 import { BADGE_RANK_MAX, Rank, type Card, type CardLine } from './CardsModel.ts';
 import { fitCuts, widthOfCuts, type FittedCut } from './fitCuts.ts';
-import { needsSecondLine } from './fitKeyRow.ts';
-import type { TypedKey } from '../../../../model/protocol/TypedData.ts';
+import { chooseLines, fitLines } from './fitLines.ts';
 import {
   fitWordings,
-  isBold,
   longestOf,
   wordingsOf,
   type Phrase,
-  type Ranked,
   type PhraseTone,
+  type Ranked,
 } from './Phrase.ts';
 import type { Fit } from './useFit.ts';
 
 /** These lengths are in em, and match NodeCard.module.css. */
-export const NAME_SCALE = 1.2;
+export const NAME_SCALES = { large: 1.5, small: 1.25, thin: 1 } as const;
 /** A longer name is shortened before a mark is left out. */
 export const NAME_WIDTH_MAX = 9;
 const ITEM_GAP = 0.45;
-const ICON_WIDTH = 2;
-const BADGE_PADDING = 1.1;
+const GLYPH_WIDTH = 1.45;
+const BADGE_PADDING = 1.3;
+const PILL_TEXT_MAX = 14;
+const ICON_WIDTH = 1.6;
+/** The room for a role and a crown beside a large name. */
+const ROLE_WIDTH = 7;
+const ROLE_HEIGHT_MIN = 2.1;
+const LARGE_NAME_WIDTH_MIN = 14;
 /** More badges than this cannot be read at a glance. */
 const BADGES_MAX = 2;
 
-const MENU_BUTTON_WIDTH = 2;
-const ROLE_WIDTH_MIN = 13;
-/** On a narrower card, the role is shortened while the buttons are shown. */
-const LONG_ROLE_WIDTH_MIN = 22;
-/** On a narrower card, the button would cover the name. The card still has its context menu. */
-const MENU_BUTTON_CARD_WIDTH_MIN = 5.4;
-
-interface CardSize {
-  readonly width: number;
-  readonly lines: number;
-}
-
-/** Returns the height of a card's content in lines. A list of keys takes several. */
-function countLines(lines: readonly CardLine[]): number {
-  return lines.reduce(
-    (sum, line) =>
-      sum +
-      (line.kind === 'keys'
-        ? line.keys.length + (line.wrappedKeys?.length ?? 0) + Number(line.file !== undefined)
-        : 1),
-    0,
-  );
-}
-
-/** The padding at each side of a card's content. A narrow card needs the room for its text. */
-export function paddingOf(width: number): number {
-  return width < 12 ? 0.45 : 0.8;
-}
+/** These badges say what a replica is doing, and come before its role. */
+const ACTIVITIES: readonly StringKey[] = ['cards.candidate', 'cards.chosen'];
+const USUAL_ROLES: readonly StringKey[] = ['cards.role_master', 'cards.role_replicaOf'];
+/** The picture's lines and marks show these, so only a lesson step also writes them. */
+const DRAWN: readonly StringKey[] = [
+  'cards.votedFor',
+  'cards.electionIn',
+  'cards.names',
+  'cards.clusterDown',
+  'cards.link_down',
+];
+/** The opinions for which the picture has no mark. */
+const UNMARKED: readonly StringKey[] = [
+  'cards.knows',
+  'cards.tilt',
+  'cards.selects',
+  'cards.promotes',
+  'cards.repoints',
+  'cards.monitorsUnknown',
+  'cards.unknownDown',
+];
 
 export interface Badge {
   readonly text: string;
+  /** The longest wording, for the tooltip. */
+  readonly whole: string;
   readonly tone: PhraseTone;
   /** Whether the badge stands for the replica's line about its lag. */
   readonly isLag: boolean;
@@ -62,171 +63,157 @@ export interface Badge {
 
 export interface FittedCard {
   readonly name: string;
+  readonly nameScale: number;
+  /** The state of the node's process, or its part in an election. */
+  readonly status: string;
   readonly role: string;
-  readonly badges: readonly Badge[];
   readonly lines: readonly CardLine[];
-  /** The marks at the end of the header. A square stands for a pile that is too small for a caption. */
-  readonly icons: readonly ('lost' | 'atRisk' | 'ring')[];
-  /** The width that the header has left, which buttons may take. */
-  readonly spare: number;
+  readonly cuts: readonly FittedCut[];
+  readonly badges: readonly Badge[];
+  /** On a thin card, a square stands for a pile that has no caption. */
+  readonly icon: 'lost' | 'atRisk' | null;
 }
 
-function nameWidthOf({ name }: Card, { measure }: Fit): number {
-  return Math.min(NAME_WIDTH_MAX, measure(name, true) * NAME_SCALE);
+export interface CardContext {
+  /** The node's machine or network, if no column shows it. */
+  readonly machine: Phrase | null;
+  readonly isStaged: boolean;
+  /** Whether a meter takes one row of the card's badges. */
+  readonly hasMeter: boolean;
 }
 
-function lineWidthOf(width: number): number {
-  return width - 2 * paddingOf(width) - 0.2;
+type Place = Pick<PlacedCard, 'width' | 'height' | 'lines' | 'tags' | 'lane'>;
+
+/** The padding at each side of a card's content. A narrow card needs the room for its text. */
+export function paddingOf(width: number): number {
+  return width < 9.5 ? 0.5 : width < 13 ? 0.75 : 1.1;
 }
 
-/** The marks of a card's cuts. The card's buttons do not move them, so the pointer can reach them. */
-export function cutsOn(card: Card, width: number, fit: Fit): readonly FittedCut[] {
-  return fitCuts(card.cuts, lineWidthOf(width) - nameWidthOf(card, fit) - ITEM_GAP, fit);
-}
-
-export function hasRoomForMenu(card: Card, width: number, fit: Fit): boolean {
-  const cuts = widthOfCuts(cutsOn(card, width, fit));
-  if (cuts === 0) return width >= MENU_BUTTON_CARD_WIDTH_MIN;
-  return lineWidthOf(width) - nameWidthOf(card, fit) - ITEM_GAP - cuts >= MENU_BUTTON_WIDTH;
-}
-
-/** @param machine the node's machine or network, if no band shows it */
-export function fitCard(
-  card: Card,
-  { width, lines: count }: CardSize,
-  machine: Phrase | null,
-  fit: Fit,
-  hasMenuButton = false,
-): FittedCard {
-  const { t, measure } = fit;
-  const lineWidth = lineWidthOf(width);
-  const cutsWidth = widthOfCuts(cutsOn(card, width, fit));
-  const headerWidth = lineWidth - cutsWidth - (hasMenuButton ? MENU_BUTTON_WIDTH : 0);
-  const icons = chooseIcons(card, headerWidth - nameWidthOf(card, fit));
-  const inner = headerWidth - icons.length * ICON_WIDTH;
-  const chosen = chooseLines(card.lines, count);
-  const fitsLine = (phrase: Phrase): boolean =>
-    measure(longestOf(t, phrase), isBold(phrase)) <= lineWidth;
-  const lines = wrapKeys(wrapLines(chosen, count, fitsLine), count, (row) =>
-    needsSecondLine(row, lineWidth, fit),
-  );
-  const isDrawn = ({ kind, phrase }: CardLine): boolean =>
-    kind === 'opinion' && phrase.key === card.ring?.says.key;
-  const others = asBadges(card.lines.filter((line) => !chosen.includes(line) && !isDrawn(line)));
-  const place =
-    machine === null ? [] : [{ ...machine, tone: 'plain' as const, rank: Rank.opinion }];
-  const wanted = [...card.badges, ...others, ...place].toSorted(byRank).slice(0, BADGES_MAX);
-  const items: readonly (Ranked & { readonly isLag?: boolean })[] = [card.role, ...wanted].toSorted(
-    byRank,
-  );
-  const name = shortenName(card.name, (text) => measure(text, true) * NAME_SCALE <= inner);
-  // A small card needs the room for its lag, and its place and colour show that it is a replica.
-  const isRoleDrawn =
-    count === 0 && width < ROLE_WIDTH_MIN && card.role.key === 'cards.role_replicaOf';
-  const isCrowded = hasMenuButton && width < LONG_ROLE_WIDTH_MIN;
-  const roleTexts = isRoleDrawn ? [] : wordingsOf(t, card.role).slice(isCrowded ? -1 : 0);
-  const room = inner - measure(name, true) * NAME_SCALE;
-  const widthOf = (item: Ranked, text: string): number =>
-    ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING);
-  const texts = fitWordings(
-    items.map((item) => ({
-      texts: item === card.role ? roleTexts : wordingsOf(t, item),
-      widthOf: (text) => widthOf(item, text),
-      isGreedy: item.tone === 'fact' || (item === card.role && card.look === 'master'),
-    })),
-    room,
-  );
-  const spare = items.reduce(
-    (left, item, at) => left - (texts[at] ? widthOf(item, texts[at]) : 0),
-    room,
-  );
-  const badges = items.flatMap((item, at) => {
-    const text = item === card.role ? '' : (texts[at] ?? '');
-    return text === '' ? [] : { text, tone: item.tone, isLag: item.isLag === true };
-  });
-  const role = texts[items.indexOf(card.role)] ?? '';
-  return { name, role, badges: badges.toReversed(), lines, icons, spare };
-}
-
-function chooseIcons({ lines, ring }: Card, room: number): FittedCard['icons'] {
-  const squares = lines.flatMap(({ kind }) => (kind === 'lost' || kind === 'atRisk' ? kind : []));
-  const count = Math.max(0, Math.floor(room / ICON_WIDTH));
-  return [...squares.slice(0, 1), ...(ring ? (['ring'] as const) : [])].slice(0, count);
-}
-
-/** A line without room becomes a badge if it is important. An opinion does so only on its own. */
-function asBadges(lines: readonly CardLine[]): readonly (Ranked & { readonly isLag: boolean })[] {
-  const important = lines.flatMap((line) => {
-    if (line.kind === 'meter' || line.kind === 'keys' || line.kind === 'memory') return [];
-    if (line.kind !== 'cpu') return line.rank > BADGE_RANK_MAX ? [] : line;
-    return {
-      ...line,
-      rank: BADGE_RANK_MAX,
-      phrase: { ...line.phrase, key: 'cards.cpuBadge' as const },
-    };
-  });
-  return important
-    .filter(({ kind }) => kind !== 'opinion' || important.every(({ rank }) => rank >= Rank.lag))
-    .map(({ phrase, rank, kind }) => ({ ...phrase, rank, isLag: kind === 'lag' }));
-}
-
-function byRank(one: { readonly rank: number }, other: { readonly rank: number }): number {
-  return one.rank - other.rank;
-}
-
-/** Keeps the most important lines in their order. */
-export function chooseLines(lines: readonly CardLine[], count: number): readonly CardLine[] {
-  const chosen = new Map<CardLine, CardLine>();
-  let left = count;
-  for (const line of lines.toSorted(byRank)) {
-    if (left === 0) break;
-    const needed = countLines([line]);
-    const fitted = line.kind === 'keys' && needed > left ? reduceKeys(line, left) : line;
-    chosen.set(line, fitted);
-    left -= countLines([fitted]);
+export function fitCard(card: Card, place: Place, context: CardContext, fit: Fit): FittedCard {
+  const { measure } = fit;
+  const isSentinel = place.lane < 0;
+  const inner = place.width - (isSentinel ? 0.6 : 2 * paddingOf(place.width));
+  const isWritten = ({ kind, phrase }: CardLine): boolean =>
+    kind !== 'opinion' || context.isStaged || UNMARKED.includes(phrase.key);
+  const written = card.lines.filter(isWritten);
+  const chosen = chooseLines(written, place.lines);
+  const headerWidth = inner - (isSentinel || card.look === 'replica' ? 0 : GLYPH_WIDTH + ITEM_GAP);
+  const nameScale = nameScaleOf(card, place, fit);
+  const name = shortenName(card.name, (text) => measure(text, true) * nameScale <= headerWidth);
+  const room = headerWidth - measure(name, true) * nameScale;
+  const status = isSentinel
+    ? undefined
+    : card.badges.find(({ tone, key }) => tone === 'fact' || ACTIVITIES.includes(key));
+  const left = written.filter((line) => !chosen.includes(line));
+  const wanted = listBadges(card, left, place, context).filter((badge) => badge !== status);
+  const common = { name, nameScale, lines: fitLines(chosen, place.lines, inner, fit) };
+  if (place.tags === null) {
+    const thin = fitThin(card, status, wanted, room, fit);
+    // Among many thin cards, the crown and the outline show the usual roles.
+    const isPlain = place.height < ROLE_HEIGHT_MIN && USUAL_ROLES.includes(card.role.key);
+    return { ...common, ...thin, role: isPlain ? '' : thin.role };
   }
-  return lines.flatMap((line) => chosen.get(line) ?? []);
+  const [statusText = '', role = ''] = isSentinel ? [] : fitHeader(card, status, room, fit);
+  const cuts = context.hasMeter ? [] : fitCuts(card.cuts, place.tags.width, fit);
+  const rows = Math.round(place.tags.height / TAG_HEIGHT) - Number(context.hasMeter);
+  const width = place.tags.width - widthOfCuts(cuts);
+  const badges = isSentinel
+    ? wanted.slice(0, rows).flatMap((badge) => fitBadges([badge], width, fit))
+    : fitBadges(wanted.slice(0, rows * BADGES_MAX), width, fit);
+  return { ...common, status: statusText, role, cuts, badges, icon: null };
 }
 
-/** Keys that do not all fit are counted instead, unless they are the picture's subject. */
-function reduceKeys(line: CardLine & { kind: 'keys' }, count: number): CardLine {
-  const { focus, rank, phrase } = line;
-  if (focus === undefined) return { kind: 'text', rank, phrase };
-  const keys = line.keys.toSorted((a, b) => Number(a.key === focus) - Number(b.key === focus));
-  return { ...line, keys: keys.slice(-count) };
+function nameScaleOf({ name }: Card, { width, lines, lane }: Place, { measure }: Fit): number {
+  if (lane < 0) return width > 2.8 ? NAME_SCALES.small : NAME_SCALES.thin;
+  if (lines === 0) return NAME_SCALES.thin;
+  const isShort =
+    measure(name, true) * NAME_SCALES.large + ROLE_WIDTH <= width - 2 * paddingOf(width);
+  return isShort && width >= LARGE_NAME_WIDTH_MIN ? NAME_SCALES.large : NAME_SCALES.small;
 }
 
-/** Wraps the statements that are too wide for one line, if the card has free or routine lines. */
-function wrapLines(
-  lines: readonly CardLine[],
-  count: number,
-  fits: (phrase: Phrase) => boolean,
-): readonly CardLine[] {
-  const wrapped = lines.flatMap((line): readonly CardLine[] =>
-    line.kind === 'text' && line.wrapped?.every(fits) && !fits(line.phrase)
-      ? line.wrapped.map((phrase) => ({ kind: 'text', rank: line.rank, phrase }))
-      : [line],
+function fitHeader(
+  card: Card,
+  status: Phrase | undefined,
+  room: number,
+  fit: Fit,
+): readonly string[] {
+  const roles = wordingsOf(fit.t, card.role);
+  // The replica's link shows its master.
+  const role = card.role.key === 'cards.role_replicaOf' ? roles.slice(-1) : roles;
+  const widthOf = (text: string): number => ITEM_GAP + fit.measure(text, true);
+  const statuses = status ? wordingsOf(fit.t, status) : [];
+  const isActive = status !== undefined && status.tone !== 'fact';
+  return fitWordings(
+    [
+      { texts: statuses, widthOf, isGreedy: true },
+      { texts: isActive ? [] : role, widthOf: (text) => ITEM_GAP + fit.measure(text) },
+    ],
+    room,
   );
-  const kept = wrapped.filter(({ rank }) => rank < Rank.routine);
-  return countLines(kept) <= count ? chooseLines(wrapped, count) : lines;
 }
 
-/** Gives a second line to the keys that need one. It may replace a detail, such as the number of keys. */
-function wrapKeys(
+/** A thin card has everything in its header. */
+function fitThin(
+  card: Card,
+  status: Ranked | undefined,
+  wanted: readonly Wanted[],
+  room: number,
+  fit: Fit,
+): Omit<FittedCard, 'name' | 'nameScale' | 'lines'> {
+  const cuts = fitCuts(card.cuts, room - ITEM_GAP, fit);
+  const pile = card.lines.flatMap(({ kind }) => (kind === 'lost' || kind === 'atRisk' ? kind : []));
+  const free = room - widthOfCuts(cuts);
+  const icon = free >= ICON_WIDTH ? (pile[0] ?? null) : null;
+  const width = free - (icon ? ICON_WIDTH : 0);
+  const badges = fitBadges(wanted.slice(0, 1), width - ITEM_GAP, fit);
+  const [statusText = '', role = ''] = badges.length > 0 ? [] : fitHeader(card, status, width, fit);
+  return { status: statusText, role, cuts, badges, icon };
+}
+
+type Wanted = Ranked & { readonly isLag?: boolean };
+
+/** The card's badges, and the important lines for which it has no room, most important first. */
+function listBadges(
+  card: Card,
   lines: readonly CardLine[],
-  count: number,
-  needsLine: (row: TypedKey) => boolean,
-): readonly CardLine[] {
-  const free = count - countLines(lines.filter(({ rank }) => rank < Rank.example));
-  const wrapped = lines.map((line) => {
-    if (line.kind !== 'keys' || line.file !== undefined) return line;
-    const wrappedKeys = line.keys
-      .filter(needsLine)
-      .map(({ key }) => key)
-      .slice(0, free);
-    return wrappedKeys.length > 0 ? { ...line, wrappedKeys } : line;
+  { lane, tags }: Place,
+  { machine, isStaged }: CardContext,
+): readonly Wanted[] {
+  const important = lines.flatMap(({ kind, phrase, rank }): readonly Wanted[] => {
+    if (kind === 'bars' || kind === 'keys' || kind === 'memory') return [];
+    if (kind === 'cpu') return [{ ...phrase, key: 'cards.cpuBadge', rank: BADGE_RANK_MAX }];
+    return rank > BADGE_RANK_MAX && lane >= 0 ? [] : [{ ...phrase, rank, isLag: kind === 'lag' }];
   });
-  return chooseLines(wrapped, count);
+  const place = machine ? [{ ...machine, tone: 'plain', rank: Rank.opinion } as const] : [];
+  const role = lane < 0 ? [{ ...card.role, tone: 'quiet', rank: Rank.filler } as const] : [];
+  const isDrawn = ({ key }: Phrase): boolean =>
+    DRAWN.includes(key) && !isStaged && (tags !== null || key !== 'cards.votedFor');
+  return [...card.badges, ...important, ...place, ...role]
+    .filter((badge) => !isDrawn(badge))
+    .toSorted((a, b) => a.rank - b.rank);
+}
+
+function fitBadges(
+  wanted: readonly Wanted[],
+  width: number,
+  { t, measure }: Fit,
+): readonly Badge[] {
+  const texts = fitWordings(
+    wanted.map((badge) => ({
+      // A pill is read at a glance, so it never has a phrase's whole sentence.
+      texts: wordingsOf(t, badge)
+        .slice(-3)
+        .filter((text, at, all) => at === all.length - 1 || measure(text) < PILL_TEXT_MAX),
+      widthOf: (text) =>
+        measure(text, badge.tone !== 'quiet') +
+        (badge.tone === 'quiet' && wanted.length === 1 ? 0 : BADGE_PADDING + 0.3),
+    })),
+    width,
+  );
+  return wanted.flatMap((badge, at) => {
+    const { tone, isLag = false } = badge;
+    return texts[at] ? { text: texts[at], whole: longestOf(t, badge), tone, isLag } : [];
+  });
 }
 
 /** Shortens a user's text, such as a key, until it fits. */

@@ -10,7 +10,7 @@ export interface FittedCut {
   readonly width: number;
 }
 
-/** The padding, the cross and the gaps, in em, as in NodeCard.module.css. */
+/** The padding, the cross and the gaps, in em, as in CutMarks.module.css. */
 const CUT = { bare: 1.5, beforeText: 0.4, margin: 0.3 };
 /**
  * The wordings that all marks of a card use, best first. A whole phrase must leave room for the role and

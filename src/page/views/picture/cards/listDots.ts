@@ -6,10 +6,12 @@ import { CLIENT_END, PacketKind } from '../../../../model/protocol/Frame.ts';
 import { isMotionReduced } from '../../../store/settings.ts';
 import { packetsOf } from '../packets/packetsOf.ts';
 import type { CardLink } from './CardsModel.ts';
+import { routeOf } from './chooseLinks.ts';
 import type { PictureSource } from './PictureSource.ts';
 import { rateOf } from './readLinks.ts';
 
 export interface LinkDots extends Pick<CardLink, 'from' | 'to' | 'kind'> {
+  readonly shard: number;
   readonly count: number;
 }
 
@@ -17,6 +19,7 @@ export interface LinkDots extends Pick<CardLink, 'from' | 'to' | 'kind'> {
 const COUNTED: Partial<Record<CardLink['kind'], number | null>> = {
   client: PacketKind.request,
   replication: PacketKind.replication,
+  heartbeat: null,
   vote: null,
   report: null,
   migration: null,
@@ -34,15 +37,15 @@ export function listDots(
   if (run === null) return [];
   const { hasSinglePackets, isSlow } = packetsOf(run, speed, isPlaying);
   if (hasSinglePackets) return [];
-  return links.flatMap(({ from, to, kind, state }) => {
+  return links.flatMap(({ from, to, kind, state, shard = -1 }) => {
     const counted = COUNTED[kind];
-    const route = router.route(from, to);
+    const route = routeOf(router, { kind, from, to });
     const isIdle = state === 'broken' || state === 'connecting' || from === CONSOLE_END;
     // The packets of a slow link are drawn one by one, so dots would look like further packets.
     if (counted === undefined || route === null || isIdle || isSlow(from, to)) return [];
     const rate = counted === null ? 1 : rateOf(run.frame, Math.max(from, CLIENT_END), to, counted);
     const room = lengthOf(route) / SPACING_EM_MIN;
     const count = Math.ceil(Math.min(Math.log2(1 + rate) / 3, room, DOTS_MAX));
-    return count > 0 ? [{ from, to, kind, count }] : [];
+    return count > 0 ? [{ from, to, kind, shard, count }] : [];
   });
 }

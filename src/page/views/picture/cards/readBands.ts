@@ -1,5 +1,4 @@
-/** Sorts the nodes into bands, columns and trees of replicas. */
-import type { StackedCard } from '../../../charts/cards/CardsLayout.ts';
+/** Sorts the nodes into the picture's columns: sites, machines and the sides of a partition. */
 import {
   sidesAmong,
   isCutFromSide,
@@ -11,11 +10,11 @@ import type { ShownMachine } from '../../../store/RunBehaviour.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import type { CardsMoment } from './CardsMoment.ts';
 import { say, type Phrase } from './Phrase.ts';
-import { describeSiteLinks, describeWrites } from './readSites.ts';
+import { describeSiteLinks } from './readSites.ts';
 import type { Site } from '../../../store/sites.ts';
 import { formatSlots } from '../../../../model/base/slotIntervals.ts';
 
-type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames' | 'prefersRows'>;
+type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames'>;
 
 /** More machines or networks than this are badges on the cards. */
 const PLACES_MAX = 4;
@@ -27,24 +26,18 @@ const RANGES_MAX = 24;
  * @param sites the sites that the picture draws as regions
  */
 export function readBands(moment: CardsMoment, nodes: NodeGroup, sites: readonly Site[]): Bands {
-  const sentinels = nodes.filter((node) => moment.factsOf(node).isSentinel);
-  const servers = nodes.filter((node) => !sentinels.includes(node));
-  const shards = [...new Set(servers.map((node) => moment.shardOf(node)))].sort((a, b) => a - b);
-  const columns = shards.map((shard) => servers.filter((node) => moment.shardOf(node) === shard));
   const bandOf = (members: NodeGroup, heading: readonly Phrase[]): Band => ({
     nodes: members,
-    stacks: columns
-      .map((column) => column.filter((node) => members.includes(node)))
-      .flatMap((own) => (own.length > 0 ? [stackOf(moment, own)] : [])),
-    sentinels: sentinels.filter((node) => members.includes(node)),
     heading,
     view: describeView(moment, members),
   });
   const isWhole = nodes.length === moment.present.length;
   const sides = orderSides(moment, sidesAmong(moment.network, nodes), sites);
-  const bands = sides.map((side, at) =>
-    bandOf(side, sides.length > 1 ? describeSide(moment, sides, at, isWhole) : []),
-  );
+  const bands = sides.map((side, at): Band => {
+    if (sides.length === 1) return bandOf(side, []);
+    const voters = isWhole ? countVoters(moment, side) : null;
+    return { ...bandOf(side, describeSide(moment, sides, at, isWhole)), ...(voters && { voters }) };
+  });
   if (sites.length > 0) {
     const regions = bands.flatMap((side, at) =>
       sites.flatMap(({ number, nodes: own }) => {
@@ -55,7 +48,10 @@ export function readBands(moment: CardsMoment, nodes: NodeGroup, sites: readonly
         return { ...bandOf(members, [name, ...facts]), site: number, side: at };
       }),
     );
-    return { bands, places: regions, placeNames: [], prefersRows: false };
+    const placeNames = moment.facts.map(
+      (_, node) => regions.find((region) => region.nodes.includes(node))?.heading[0] ?? null,
+    );
+    return { bands, places: regions, placeNames };
   }
   const places = placesOf(moment);
   const hasPlaces = isWhole && sides.length === 1 && places.length <= PLACES_MAX;
@@ -67,44 +63,14 @@ export function readBands(moment: CardsMoment, nodes: NodeGroup, sites: readonly
     placeNames: moment.facts.map((_, node) =>
       nodes.includes(node) ? (places.find((one) => one.badged.includes(node))?.name ?? null) : null,
     ),
-    prefersRows: sides.length > 1 && moment.run.drawnLine?.isHorizontal === true,
   };
-}
-
-/**
- * The current master comes first, and a replica of a replica follows its source. A promoted replica
- * and the shard's first node swap places, so that a failover moves no other card.
- */
-function stackOf(moment: CardsMoment, members: NodeGroup): readonly StackedCard[] {
-  const isMaster = (node: number): boolean =>
-    moment.sourceOf(node) < 0 && moment.factsOf(node).isMaster;
-  const rank = (node: number): number =>
-    moment.isReplaced(node) ? 2 : Number(moment.hasEnded(node));
-  const [first = -1] = members;
-  // Outside Cluster, if two masters are running, the former replica is listed first.
-  const [head = first] = members
-    .filter(isMaster)
-    .toSorted((a, b) => rank(a) - rank(b) || (rank(a) === 0 && !moment.isCluster ? b - a : a - b));
-  const ordered = members.map((node) => (node === first ? head : node === head ? first : node));
-  const parentOf = (node: number): number =>
-    members.includes(moment.sourceOf(node)) ? moment.sourceOf(node) : -1;
-  const isChained = (node: number): boolean => parentOf(node) >= 0 && !isMaster(parentOf(node));
-  const stack: StackedCard[] = [];
-  const add = (node: number): void => {
-    if (stack.some((card) => card.node === node)) return;
-    stack.push({ node, parent: parentOf(node), isMaster: isMaster(node) });
-    for (const other of ordered) if (parentOf(other) === node && isChained(other)) add(other);
-  };
-  // The second pass adds the replicas that form a cycle.
-  for (const node of [...ordered.filter((one) => !isChained(one)), ...ordered]) add(node);
-  return stack;
 }
 
 function hasNoClients({ network, instances }: CardsMoment, side: NodeGroup): boolean {
   return instances.every((one) => isCutFromSide(network, one, side));
 }
 
-/** Sites, and the sides of a drawn line, stay where they were. Otherwise, the smaller side comes first. */
+/** Sites stay in their order, and so do the sides that a gesture has made. Otherwise, the clients' side comes first, and then the larger one. */
 function orderSides(
   moment: CardsMoment,
   sides: readonly NodeGroup[],
@@ -112,13 +78,13 @@ function orderSides(
 ): readonly NodeGroup[] {
   const firstSiteOf = (side: NodeGroup): number =>
     sites.findIndex(({ nodes }) => nodes.some((node) => side.includes(node)));
-  const { firstNode = -1 } = moment.run.drawnLine ?? {};
-  const isFirst = (side: NodeGroup): number => Number(side.includes(firstNode));
+  const isFirst = (side: NodeGroup): number => Number(side.includes(moment.run.leftNode ?? -1));
   return sides.toSorted(
     (a, b) =>
       firstSiteOf(a) - firstSiteOf(b) ||
       isFirst(b) - isFirst(a) ||
-      a.length - b.length ||
+      Number(isCutFromSide(moment.network, 0, a)) - Number(isCutFromSide(moment.network, 0, b)) ||
+      b.length - a.length ||
       (a[0] ?? 0) - (b[0] ?? 0),
   );
 }
@@ -126,6 +92,12 @@ function orderSides(
 /** The nodes that decide about a failover: the masters that own slots, or the Sentinels. */
 function votersOf({ isCluster, owners, facts, present }: CardsMoment): NodeGroup {
   return isCluster ? [...owners] : present.filter((node) => facts[node]?.isSentinel);
+}
+
+function countVoters(moment: CardsMoment, side: NodeGroup): Band['voters'] {
+  const voters = votersOf(moment);
+  const here = voters.filter((node) => side.includes(node) && moment.isRunning(node));
+  return voters.length > 0 ? { have: here.length, all: voters.length } : undefined;
 }
 
 export function describeSide(
@@ -161,7 +133,6 @@ function describeRegion(
   const isWholeSide = members.length === side.nodes.length;
   return [
     ...(verdict.key === 'cards.side_plain' ? [] : [verdict]),
-    describeWrites(moment, members),
     ...links,
     ...details.filter(({ key }) => isWholeSide || key === 'cards.noClients'),
   ];

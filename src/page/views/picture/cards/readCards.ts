@@ -8,7 +8,7 @@ import {
   type NodeGroup,
 } from '../../../../model/protocol/network/Reachability.ts';
 import { containerAround } from '../../../store/lab/labMachines.ts';
-import { Rank, type Card, type CardLine, type CardsModel } from './CardsModel.ts';
+import { Rank, type Card, type CardsModel } from './CardsModel.ts';
 import { CardsMoment, type RunAtMoment } from './CardsMoment.ts';
 import { say, type Ranked } from './Phrase.ts';
 import { commonBadges, toRankedPhrases } from './readBadges.ts';
@@ -24,10 +24,10 @@ import { consoleLink, readStaging, stagedNodes } from './readStaging.ts';
 import { readVotes, type Votes } from './readVotes.ts';
 import { NO_CLIENTS, readClients } from './readClients.ts';
 import { readCommandLinks, readKeySlot } from './readCommand.ts';
-import type { MeterModel } from './marks/MarkModels.ts';
+import { readLanes } from './readLanes.ts';
 import { readMeters } from './marks/readMeters.ts';
 import { readPiles, showsPiles } from './marks/readPiles.ts';
-import { readRing } from './marks/readRing.ts';
+import { isActing, readRing } from './marks/readRing.ts';
 import { countCardLines } from './readData.ts';
 import { followedNodes } from './followedNodes.ts';
 
@@ -48,10 +48,9 @@ export function readCards(run: RunAtMoment): CardsModel {
   const cardOf = (node: number): Card => {
     const own = (moment.factsOf(node).isSentinel ? readSentinel : readServer)(moment, node);
     const badges = [...commonBadges(moment, node, faults), ...voteBadges(moment, votes.get(node))];
-    const lines = [...own.lines, ...meters.filter((meter) => meter.node === node).map(meterLine)];
-    const ring = readRing(moment, node);
+    const ring = readRing(moment, node, isActing(moment, node));
     const cuts = readCuts(moment, node, sides.length > 1);
-    const card = { ...own, node, name: moment.nameOf(node), lines, cuts, ...(ring && { ring }) };
+    const card = { ...own, node, name: moment.nameOf(node), cuts, ...(ring && { ring }) };
     const isSubject = node === moment.suspect && moment.shows('opinions');
     return {
       ...card,
@@ -62,9 +61,10 @@ export function readCards(run: RunAtMoment): CardsModel {
   const clients =
     !isOneShard && moment.shows('clients') ? readClients(moment, bands.bands) : NO_CLIENTS;
   const hasConsole = moment.shows('console');
+  // The console is in no site, so it may reach other nodes than the first instance.
   const you = {
     command: summary.typed?.commands.at(-1) ?? null,
-    band: onlySideOf(network, sides, 0),
+    band: onlySideOf({ ...network, cutFromInstances: [network.cutFromClients] }, sides, 0),
   };
   const isShown = (end: number): boolean =>
     end < 0 ? clients.instances.length > (hasConsole ? 1 : 0) : nodes.includes(end);
@@ -72,6 +72,8 @@ export function readCards(run: RunAtMoment): CardsModel {
     ...bands,
     names: summary.nodes.map(({ name }) => name),
     cards: nodes.map(cardOf),
+    lanes: readLanes(moment, nodes, sides),
+    sentinels: nodes.filter((node) => moment.factsOf(node).isSentinel),
     links: readLinks(moment, nodes, votes, faults)
       .filter(({ from, to }) => isShown(from) && isShown(to))
       .concat(hasConsole ? consoleLink(moment, nodes) : readCommandLinks(moment)),
@@ -86,7 +88,7 @@ export function readCards(run: RunAtMoment): CardsModel {
     bar: readBar(moment),
     load: readLoad(moment),
     isOneShard,
-    staging: readStaging(moment, nodes),
+    staging: readStaging(moment),
   };
 }
 
@@ -112,8 +114,4 @@ function portBadges({ summary }: CardsMoment, node: number): readonly Ranked[] {
   const port = ports.find(({ target }) => target === summary.nodes[node]?.port)?.published;
   if (!port || status !== 'running') return [];
   return toRankedPhrases(Rank.detail, say('cards.publishedPort', 'quiet', { port: String(port) }));
-}
-
-function meterLine(meter: MeterModel): CardLine {
-  return { kind: 'meter', rank: Rank.meter, phrase: meter.says, meter };
 }

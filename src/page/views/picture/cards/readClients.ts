@@ -7,11 +7,13 @@ import type { Band, CardsModel, InstanceModel } from './CardsModel.ts';
 import { describeActivity, describeApplication, hasOnlyWorkers } from './describeApplication.ts';
 import type { CardsMoment } from './CardsMoment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
+import { readMap } from './readMap.ts';
 import { describeUnserved } from './readLoad.ts';
 
 type ClientsModel = Pick<CardsModel, 'clients' | 'instances' | 'hasApplication'>;
 
 export const NO_CLIENTS: ClientsModel = { clients: [], instances: [], hasApplication: false };
+const NO_POWER = say('cards.powerCut', 'failed');
 const PAUSED = say('cards.paused', 'warning');
 
 export function readClients(moment: CardsMoment, bands: readonly Band[]): ClientsModel {
@@ -36,21 +38,30 @@ function readInstance(
   const isPaused = moment.isInstancePaused(instance);
   const sides = bands.map(({ nodes }) => nodes);
   const band = onlySideOf(moment.network, sides, instance);
-  if (moment.instances.length === 1) return { isPaused, band, phrases: [] };
+  const { clients } = moment.summary;
+  const count = clients.instances?.[instance]?.clients ?? clients.clients;
+  const common = { isPaused, band, count, map: readMap(moment, instance) };
+  if (moment.instances.length === 1) return { ...common, phrases: [] };
+  const site = clients.sites?.[instance];
   const name = say(
     moment.summary.application ? 'cards.applicationInstance' : 'cards.instance',
     'strong',
     { number: instance + 1 },
   );
   return {
-    isPaused,
-    band,
-    phrases: [name, isPaused ? PAUSED : describeInstance(moment, instance)],
+    ...common,
+    phrases: [
+      name,
+      isPaused ? PAUSED : describeInstance(moment, instance),
+      ...(site === undefined ? [] : [say('cards.inSite', 'quiet', { number: site })]),
+    ],
   };
 }
 
-function describeInstance({ summary }: CardsMoment, instance: number): Phrase {
+function describeInstance(moment: CardsMoment, instance: number): Phrase {
+  const { summary } = moment;
   const { application, availability, clients } = summary;
+  if (moment.isInstancePoweredOff(instance)) return NO_POWER;
   if (application !== undefined) {
     const { succeeded = 0, failed = 0 } = application.instances[instance] ?? {};
     const counts = { ok: formatInteger(succeeded), failed: formatInteger(failed) };
@@ -77,6 +88,7 @@ function describeClients(moment: CardsMoment): readonly Phrase[] {
       ? sayCount('cards.clients', 'strong', clients.clients + (externalConnections ?? 0))
       : sayCount('cards.connections', 'strong', externalConnections ?? 0);
   if (moment.isInstancePaused(0)) return [count, PAUSED];
+  if (moment.isInstancePoweredOff(0)) return [count, NO_POWER];
   const failure = describeFailure(moment) ?? (traffic ? describeUnserved(traffic) : null);
   if (failure !== null) return [count, failure];
   if (clients.masters.some(({ isSearching }) => isSearching))

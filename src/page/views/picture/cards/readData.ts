@@ -1,8 +1,9 @@
 /** The lines of a card that show its data: keys, unsafe writes and files. */
-import { NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
+import { NodeField } from '../../../../model/protocol/Frame.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { CardsMoment } from './CardsMoment.ts';
-import { say, sayCount, type Phrase, type PhraseTone } from './Phrase.ts';
+import { sayCount, type Phrase, type PhraseTone } from './Phrase.ts';
+import { barsLine } from './readKeyBars.ts';
 import { stagedLines, typedKeysLine } from './readStaging.ts';
 
 const LINES_MAX = 2;
@@ -28,7 +29,6 @@ function showsKeys(moment: CardsMoment, node: number): boolean {
 export function countCardLines(moment: CardsMoment, nodes: readonly number[]): number {
   if (moment.isStaged) return stagedLines(moment);
   if (moment.load !== undefined || moment.summary.application !== undefined) return LINES_MAX;
-  if (moment.hasSmallCards && !moment.hasKeysSubject) return 0;
   const hasSeveralKeys = moment.hasKeysSubject
     ? moment.summary.typed?.nodes.some(({ keys }) => keys.length > 1)
     : nodes.some((node) => showsKeys(moment, node));
@@ -38,19 +38,13 @@ export function countCardLines(moment: CardsMoment, nodes: readonly number[]): n
 export function dataLines(moment: CardsMoment, node: number): readonly CardLine[] {
   if (moment.isStaged || moment.hasKeysSubject) return stagedDataLines(moment, node);
   const isHidden = moment.run.withheld === 'charts';
-  const { keys = null, files = null } = moment.dataOf(node) ?? {};
+  const { keys = null } = moment.dataOf(node) ?? {};
   const count = sayCount('cards.keys', 'quiet', moment.field(node, NodeField.keys));
   const listsKeys = keys !== null && keys.length > 0 && showsKeys(moment, node);
   if (isHidden) return [];
-  const isEmpty = count.params['count'] === 0;
-  const rank = isEmpty ? Rank.example : Rank.detail;
   return [
-    ...(listsKeys ? [{ kind: 'keys', rank: Rank.data, keys, phrase: count } as const] : []),
-    ...(files === null && !listsKeys ? [textLine(rank, count)] : []),
+    listsKeys ? { kind: 'keys', rank: Rank.data, keys, phrase: count } : barsLine(moment, node),
     ...unsafeLines(moment, node),
-    ...(files !== null && hasStarted(moment, node)
-      ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))]
-      : []),
   ];
 }
 
@@ -62,25 +56,20 @@ function stagedDataLines(moment: CardsMoment, node: number): readonly CardLine[]
   const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
   const hasKeys = moment.shows('keys');
   const hasWrites = moment.isStaged && moment.shows('writes');
-  const isCounted = files === null && (hasKeys ? count > listed || count === 0 : count > 0);
-  const counted = textLine(
-    hasKeys ? Rank.detail : Rank.filler,
-    sayCount('cards.keys', 'quiet', count),
-  );
-  const keys = [...(typed === null ? [] : [typed]), ...(isCounted ? [counted] : [])];
-  if (moment.run.withheld === 'charts') return keys;
-  const hasFiles = hasKeys && files !== null && hasStarted(moment, node) && !moment.shows('disk');
+  const isWithheld = moment.run.withheld === 'charts';
+  // A stopped node's files could answer the step's question.
+  const showsFiles = (hasKeys || !moment.isStaged) && !isWithheld && !moment.shows('disk');
+  const isCounted = files === null ? count > listed || typed === null : showsFiles;
+  const bars = barsLine(moment, node);
+  const counted = typed === null ? bars : textLine(Rank.detail, bars.phrase);
   return [
-    ...keys,
+    ...(typed === null ? [] : [typed]),
+    ...(isCounted ? [counted] : []),
     // The values on the disk already show what is at risk.
-    ...(hasKeys || hasWrites ? unsafeLines(moment, node, !moment.shows('disk')) : []),
-    ...(hasFiles ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))] : []),
+    ...(!isWithheld && (hasKeys || hasWrites)
+      ? unsafeLines(moment, node, !moment.shows('disk'))
+      : []),
   ];
-}
-
-/** A node that has never run has lost no data. */
-function hasStarted(moment: CardsMoment, node: number): boolean {
-  return moment.factsOf(node).state !== ProcessState.starting;
 }
 
 export function textLine(rank: number, phrase: Phrase): CardLine {

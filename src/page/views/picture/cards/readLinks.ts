@@ -10,6 +10,7 @@ import {
 } from '../../../../model/protocol/Frame.ts';
 import type { LinkFault } from '../../../../model/protocol/WorldInput.ts';
 import {
+  areConnected,
   drops,
   faultsOn,
   cutFromInstance,
@@ -45,7 +46,10 @@ export function readLinks(
   return [
     ...monitorLinks(moment),
     ...lookupLinks(moment),
-    ...impairedLinks(moment, nodes, faults).filter((link) => !isDrawn(link)),
+    ...heartbeatLinks(moment, nodes),
+    ...[...impairedLinks(moment, nodes, faults), ...cutLinks(moment, nodes)].filter(
+      (link) => !isDrawn(link),
+    ),
     ...moment.instances.flatMap((instance) => clientLinks(moment, nodes, instance)),
     ...replication,
     ...(votes.size > 0 || !moment.shows('opinions') ? [] : reportLinks(moment, nodes)),
@@ -75,6 +79,8 @@ function replicationLink(moment: CardsMoment, node: number): readonly CardLink[]
       kind: 'replication',
       state,
       shard: moment.shardOf(node),
+      ...(!areConnected(moment.network, master, node, 'data') &&
+        state === 'broken' && { isCut: true }),
       ...(syncShare !== null && { syncShare }),
     },
   ];
@@ -85,11 +91,18 @@ function clientLinks(
   nodes: readonly number[],
   instance: number,
 ): readonly CardLink[] {
+  if (moment.isInstancePoweredOff(instance)) return [];
   const { summary, network, load, instances } = moment;
   const { application, clients } = summary;
   const isIdle = application !== undefined && clients.clients === 0;
+  const cached = clients.maps?.[instance]?.map(({ node }) => node);
+  const used = clients.instances?.[instance]?.nodes ?? (isIdle ? [] : listTargets(moment, nodes));
+  // A client with a slot map reaches a new master only once its map names that node.
+  const isUnknown = (node: number): boolean =>
+    cached !== undefined && moment.owners.has(node) && !cached.includes(node);
   const targets = new Set([
-    ...(clients.instances?.[instance]?.nodes ?? (isIdle ? [] : listTargets(moment, nodes))),
+    ...(isIdle ? [] : (cached ?? [])),
+    ...used.filter((node) => !isUnknown(node)),
     ...(application?.instances[instance]?.nodes ?? []),
   ]);
   const working = moment.isInstancePaused(instance) ? 'connecting' : 'up';
@@ -99,8 +112,10 @@ function clientLinks(
       from: moment.endOfInstance(instance),
       to,
       kind: 'client',
+      shard: moment.shardOf(to),
       state:
         moment.hasEnded(to) || cutFromInstance(network, instance).includes(to) ? 'broken' : working,
+      ...(cutFromInstance(network, instance).includes(to) && { isCut: true }),
       ...(load && { share: requestShareOf(load, to) / instances.length }),
     }));
 }
@@ -130,6 +145,21 @@ export function rateOf({ flows }: FrameView, from: number, to: number, kind: num
     if (hasEnds && flows[at + FlowField.kind] === kind) return flows[at + FlowField.perSecond] ?? 0;
   }
   return 0;
+}
+
+/** Each running master exchanges heartbeats with all others. The picture draws those with the next lane's. */
+function heartbeatLinks(moment: CardsMoment, nodes: readonly number[]): readonly CardLink[] {
+  const masters = nodes
+    .filter((node) => moment.owners.has(node) && moment.isRunning(node))
+    .toSorted((a, b) => moment.shardOf(a) - moment.shardOf(b));
+  return masters.flatMap((from, at): readonly CardLink[] => {
+    const to = masters[at + 1];
+    const isLinked =
+      to !== undefined &&
+      areConnected(moment.network, from, to, 'bus') &&
+      flaggedBy(moment, from, Belief.fine).includes(to);
+    return isLinked ? [{ from, to, kind: 'heartbeat', state: 'up' }] : [];
+  });
 }
 
 /** The links on which a voter's suspicion of a master reaches the other voters. */
@@ -179,6 +209,19 @@ function impairedLinks(
   if (links.length <= IMPAIRED_LINKS_MAX) return links;
   const heaviest = Math.max(...links.map(weight));
   return links.filter((link) => weight(link) === heaviest).slice(0, IMPAIRED_LINKS_MAX);
+}
+
+/** One arrow for each direction in which a cut that makes no sides drops the packets between two voters. */
+function cutLinks(moment: CardsMoment, nodes: readonly number[]): readonly CardLink[] {
+  const { network, owners, isCluster } = moment;
+  const voters = nodes.filter((node) => owners.has(node) || moment.factsOf(node).isSentinel);
+  const links = voters.flatMap((from) =>
+    voters
+      .filter((to) => from !== to && drops(network, from, to, isCluster ? 'bus' : 'data'))
+      .filter((to) => !network.sides.some((side) => side.includes(from) !== side.includes(to)))
+      .map((to): CardLink => ({ from, to, kind: 'peer', state: 'broken', isCut: true })),
+  );
+  return links.length > REPORTS_MAX ? [] : links;
 }
 
 function migrationLinks(moment: CardsMoment): readonly CardLink[] {

@@ -8,7 +8,6 @@ import type { CardsMoment } from './CardsMoment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
 import { textLine } from './readData.ts';
-import { isShownInEverySubject } from './readMigration.ts';
 
 type Content = Pick<Card, 'badges' | 'lines'>;
 
@@ -36,6 +35,10 @@ export function withLoad(moment: CardsMoment, node: number, content: Content): C
     ],
     lines: [cpu, memoryLine(own, moment.load, isMaster), ...findingLines(own), ...kept],
   };
+}
+
+function isShownInEverySubject({ kind, rank }: CardLine): boolean {
+  return kind === 'keys' || (rank < Rank.routine && kind !== 'bars');
 }
 
 function requestsOf({ readsPerSecond, writesPerSecond }: NodeLoad): number {

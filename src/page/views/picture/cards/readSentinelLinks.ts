@@ -20,7 +20,8 @@ export function monitorLinks(moment: CardsMoment): readonly CardLink[] {
         state: stateOf(moment, { node: view.node, master: view.promoted, isSdown: false }),
       },
     ])
-    .filter(({ to }) => to >= 0);
+    .filter(({ to }) => to >= 0)
+    .map((link) => (link.state === 'broken' ? { ...link, isCut: true } : link));
 }
 
 /** A line is crossed out only if the network drops its packets, and dashed if the master does not reply. */

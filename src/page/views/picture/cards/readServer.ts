@@ -10,12 +10,11 @@ import { say, type Phrase, type Ranked } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
 import { withLoad } from './readLoad.ts';
-import { withMigration } from './readMigration.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { replicaLines } from './readReplication.ts';
 import { describeSizes } from './readStaging.ts';
 import { warningLines } from './readWarnings.ts';
-import { claimantOf } from '../../../../analysis/runs/ownership.ts';
+import { acceptsWrites, claimantOf } from '../../../../analysis/runs/ownership.ts';
 import { formatSlots } from '../../../../model/base/slotIntervals.ts';
 
 export function readServerHeader(
@@ -41,14 +40,21 @@ export function readServer(
   const hasProcess = isRunning || moment.factsOf(node).state === ProcessState.paused;
   const hasOpinions = isRunning && moment.shows('opinions');
   const isServing = header.look === 'master';
+  const hasKeys = !moment.isClusterNode(node) || moment.factsOf(node).slots > 0;
+  const error = isServing && hasKeys ? refusalOf(moment, node) : '';
+  const refusal = error === '' ? isServing && describeBlock(moment, node) : describeRefusal(error);
   const card: Omit<Card, 'node' | 'name' | 'cuts'> = {
     ...header,
-    badges: hasOpinions ? electionBadges(moment, node) : [],
+    ...(refusal && { refusal }),
+    badges: [
+      ...(hasOpinions ? electionBadges(moment, node) : []),
+      ...toRankedPhrases(Rank.election, isServing ? describeEpoch(moment, node) : null),
+    ],
     lines: [
       ...dataLines(moment, node),
       ...(hasProcess && !isMaster && moment.shows('lag') ? replicaLines(moment, node) : []),
       ...(isRunning ? describeSizes(moment, node) : []).map((one) => textLine(Rank.data, one)),
-      ...(isServing ? serviceLines(moment, node) : []),
+      ...(isServing ? serviceLines(moment, node, error) : []),
       ...warningLines(moment, node),
       ...(hasOpinions ? eligibilityLines(moment, node) : []),
       ...(isRunning && moment.showsOpinionOf(node) && moment.isClusterNode(node) && !isRemoved
@@ -56,7 +62,7 @@ export function readServer(
         : []),
     ],
   };
-  return { ...card, ...withLoad(moment, node, withMigration(moment, node, card)) };
+  return { ...card, ...withLoad(moment, node, card) };
 }
 
 function roleOf(moment: CardsMoment, node: number): Phrase {
@@ -115,6 +121,15 @@ function electionBadges(moment: CardsMoment, node: number): readonly Ranked[] {
   return [];
 }
 
+/** Two masters that claim the same slots show their epochs, of which the higher one prevails. */
+function describeEpoch(moment: CardsMoment, node: number): Phrase | null {
+  const { ranges = [] } = moment.summary.slots ?? {};
+  const range = ranges.find(({ owner, rival }) => rival >= 0 && (owner === node || rival === node));
+  if (range === undefined || moment.run.withheld !== 'nothing') return null;
+  const epoch = String(moment.field(node, NodeField.configEpoch));
+  return say('cards.epoch', range.owner === node ? 'strong' : 'plain', { epoch });
+}
+
 /** The first word of the error with which a running master rejects writes, or an empty string. */
 export function refusalOf(moment: CardsMoment, node: number): string {
   const refusal = claimantOf(moment.summary, node)?.refusal;
@@ -128,10 +143,14 @@ function describeRefusal(error: string): Phrase {
     : say('cards.refuses', 'failed', { error });
 }
 
-function serviceLines(moment: CardsMoment, node: number): readonly CardLine[] {
+/** A master whose clients wait, as during `MIGRATE` or `CLIENT PAUSE`, sends them no error. */
+function describeBlock({ summary }: CardsMoment, node: number): Phrase | null {
+  const isBlocked = claimantOf(summary, node) !== undefined && !acceptsWrites(summary, node);
+  return isBlocked ? say('cards.acceptsNoWrites', 'failed') : null;
+}
+
+function serviceLines(moment: CardsMoment, node: number, error: string): readonly CardLine[] {
   const { slots, openSlots } = moment.summary;
-  const hasKeys = !moment.isClusterNode(node) || moment.factsOf(node).slots > 0;
-  const error = hasKeys ? refusalOf(moment, node) : '';
   const claimed = slots?.ranges.filter(({ rival }) => rival === node) ?? [];
   const open = openSlots.flatMap(({ slot, sides }) =>
     sides.flatMap(({ node: side, state }) =>

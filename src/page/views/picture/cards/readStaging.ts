@@ -5,11 +5,8 @@ import { CLIENT_END, NodeField } from '../../../../model/protocol/Frame.ts';
 import { Rank, type CardLine, type CardsModel, type CardLink } from './CardsModel.ts';
 import type { CardsMoment } from './CardsMoment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
-import { listSites } from './readSites.ts';
 import { isBeforeFault } from './readCommand.ts';
 
-/** A close-up has one card beside the clients, and at most two more beside that one. */
-const CLOSE_UP_MAX = 3;
 const GAUGE_LINES = 2;
 
 /** Returns the nodes that the step names, or all nodes if it names none. */
@@ -18,30 +15,26 @@ export function stagedNodes(moment: CardsMoment): readonly number[] {
   return named.length > 0 ? named : moment.present;
 }
 
-export function readStaging(moment: CardsMoment, nodes: readonly number[]): CardsModel['staging'] {
+export function readStaging(moment: CardsMoment): CardsModel['staging'] {
   if (!moment.isStaged) return null;
-  const hasBar = moment.shows('slots');
-  const hasConsole = moment.shows('console');
-  const shards = new Set(nodes.map((node) => moment.summary.nodes[node]?.originalShard));
-  const isCloseUp =
-    (moment.summary.clients.instances?.length ?? 1) === 1 &&
-    nodes.length <= CLOSE_UP_MAX &&
-    shards.size === 1 &&
-    listSites(moment).length === 0 &&
-    !hasBar &&
-    !moment.shows('load');
-  return { hasBar, hasConsole, isCloseUp, isWide: moment.shows('disk') };
+  return {
+    hasBar: moment.shows('slots'),
+    hasConsole: moment.shows('console'),
+    isWide: moment.shows('disk'),
+  };
 }
 
 /** The number of lines that the step's parts need on a server's card, which no figure changes. */
 export function stagedLines(moment: CardsMoment): number {
   const keys = Math.max(0, ...(moment.summary.typed?.nodes ?? []).map((one) => one.keys.length));
   const rows = moment.shows('console') ? Math.max(keys, TYPED_KEYS_MAX - 1) : keys;
-  const notes = (['keys', 'memory', 'opinions'] as const).filter((part) => moment.shows(part));
+  const notes = (['memory', 'opinions'] as const).filter((part) => moment.shows(part));
   return (
     (moment.shows('keys') ? rows + Number(moment.shows('disk')) : 0) +
     (moment.shows('load') ? GAUGE_LINES + Number(moment.shows('keys')) : 0) +
-    Math.max(1, notes.length)
+    // One line has the bars or the number of keys.
+    1 +
+    notes.length
   );
 }
 
@@ -76,5 +69,13 @@ export function consoleLink(moment: CardsMoment, nodes: readonly number[]): read
   const to = last?.node ?? nodes[0] ?? 0;
   const isBroken = moment.hasEnded(to) || moment.network.cutFromClients.includes(to);
   if (!isBroken && last !== undefined && isBeforeFault(moment, last)) return [];
-  return [{ from: CLIENT_END, to, kind: 'client', state: isBroken ? 'broken' : 'up' }];
+  return [
+    {
+      from: CLIENT_END,
+      to,
+      kind: 'client',
+      state: isBroken ? 'broken' : 'up',
+      shard: moment.shardOf(to),
+    },
+  ];
 }

@@ -3,9 +3,9 @@
  * its node or its instance of the clients to another side of a network partition. Dragging elsewhere draws a stroke.
  */
 import { useRef, useState, type DOMAttributes, type KeyboardEvent, type MouseEvent } from 'react';
-import { bottomOf, centreOf, type Box } from '../../../charts/cards/Box.ts';
+import { centreOf } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { moveToSide } from '../../../charts/cards/moveToSide.ts';
+import { dropTargetAt, NEW_SIDE, type DropTarget } from '../../../charts/lanes/dropTargets.ts';
 import {
   DIRECTIONS,
   DRAG_MIN_PX,
@@ -14,26 +14,22 @@ import {
   type Point,
 } from '../../../charts/hitTest.ts';
 import { allowedNow, offers } from '../../../store/challenge/rules.ts';
-import { giveTogether } from '../../../store/actions.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { runStore } from '../../../store/run.ts';
 import { selectionStore, selectNode } from '../../../store/selection.ts';
-import { endStroke, selectClicked, type Stroke } from '../gestures.ts';
+import { endStroke, moveNodes, selectClicked, type Stroke } from '../gestures.ts';
 import type { MenuTarget } from '../PictureMenu.tsx';
 import type { Band } from './CardsModel.ts';
 import { instanceAt } from '../../../charts/cards/clientEnds.ts';
 import { onlySideOf } from '../../../../model/protocol/network/Reachability.ts';
 import { CLIENT_END } from '../../../../model/protocol/Frame.ts';
 
-/** The target that makes a new side. */
-export const NEW_SIDE = -1;
-
 interface Drag {
   readonly kind: 'drag';
   readonly nodes: readonly number[];
   readonly offset: Point;
-  /** The band under the pointer, `NEW_SIDE`, or null if a drop would change nothing. */
-  readonly target: number | null;
+  /** Null if a drop would change nothing. */
+  readonly target: DropTarget | null;
 }
 
 export type Gesture = Drag | Stroke;
@@ -71,13 +67,14 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
       const drawn = gesture !== null && gesture.kind !== 'drag' ? gesture.points : [start];
       if (node === null || isDrawing)
         return setGesture({ kind: isDrawing ? 'wall' : 'lasso', points: [...drawn, at] });
-      setGesture({ kind: 'drag', nodes: withGroup(node), offset, target: sideAt(layout, at) });
+      const target = dropTargetAt(layout, at, node < 0);
+      setGesture({ kind: 'drag', nodes: withGroup(node), offset, target });
     },
     onPointerUp: (event) => {
       const isClick = press.current !== null && gesture === null;
       cancel();
       if (isClick) click(event);
-      else if (gesture?.kind === 'drag') moveNodes(sides, gesture.nodes, gesture.target);
+      else if (gesture?.kind === 'drag') drop(sides, gesture);
       else if (gesture !== null) endStroke(places, gesture, placesOfInstances(layout));
     },
     onPointerCancel: cancel,
@@ -90,30 +87,24 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
   return { gesture, handlers };
 }
 
-/** The strip above the cards, where a dropped card begins a new side. */
-export function dropZoneOf({ width, cards, bands }: CardsLayout): Box {
-  const top = Math.min(...[...cards, ...bands].map(({ y }) => y));
-  return { x: 0, y: 0, width, height: Math.max(2.8, top - 0.3) };
+function drop(sides: readonly Band[], { nodes, target }: Drag): void {
+  if (target !== null) move(sides, nodes, target.side, target.edge === 'left');
 }
 
-export function sideAt(layout: CardsLayout, { x, y }: Point): number | null {
-  if (y < bottomOf(dropZoneOf(layout))) return NEW_SIDE;
-  const passed = layout.dividers.filter((line) => (line.width === 0 ? line.x < x : line.y < y));
-  return layout.dividers.length === 0 ? null : passed.length;
+function move(
+  sides: readonly Band[],
+  nodes: readonly number[],
+  target: number,
+  isLeft = false,
+): void {
+  const members = sides.map((side) => side.nodes);
+  moveNodes(members, nodes, target, isLeft ? 'left' : 'right');
 }
 
 function placesOfInstances({ clients }: CardsLayout): readonly Point[] {
   const several = clients.filter(({ end }) => instanceAt(end) >= 0);
   const cards = several.length > 0 ? several : clients.filter(({ end }) => end === CLIENT_END);
   return cards.toSorted((a, b) => instanceAt(a.end) - instanceAt(b.end)).map(centreOf);
-}
-
-function moveNodes(sides: readonly Band[], nodes: readonly number[], target: number | null): void {
-  const { summary } = runStore.getState();
-  if (summary === null || target === null) return;
-  const members = sides.map((side) => side.nodes);
-  const inputs = moveToSide(summary, members, nodes, target);
-  if (inputs.length > 0) void giveTogether(inputs);
 }
 
 function onArrowKey(
@@ -131,7 +122,7 @@ function onArrowKey(
   if (node < 0) return stepInstance(sides, node, step);
   if (event.shiftKey) {
     const next = sides.findIndex(({ nodes }) => nodes.includes(node)) + step;
-    return moveNodes(sides, withGroup(node), next in sides ? next : NEW_SIDE);
+    return move(sides, withGroup(node), next in sides ? next : NEW_SIDE, step < 0);
   }
   const next = neighbour(places, node, direction);
   if (next === null) return;
@@ -145,7 +136,7 @@ function stepInstance(sides: readonly Band[], end: number, step: number): void {
   if (summary === null) return;
   const members = sides.map(({ nodes }) => nodes);
   const next = onlySideOf(summary.reachability, members, instanceAt(end)) + step;
-  if (next >= NEW_SIDE && next < sides.length) moveNodes(sides, [end], next);
+  if (next >= NEW_SIDE && next < sides.length) move(sides, [end], next);
 }
 
 /** The instance under an event, which can be moved only while there is a partition. */

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { Room } from '../../../charts/cards/layoutCards.ts';
+import type { Room } from '../../../charts/lanes/layoutLanes.ts';
 import { shareUnchanged } from '../../../store/shareUnchanged.ts';
 
 /** Returns the size and the type scale of an element, or null until it has been measured. */

@@ -1,25 +1,31 @@
 export const english = {
   title: 'Legend',
-  master: 'A master has the colour of its slots. Pale or red hatched slots cannot be written.',
-  replica: 'A replica is pale, and its small chart shows its lag. A Sentinel is grey.',
-  stopped: 'An empty, dashed card is down, because its process has ended.',
-  paused: 'A coloured, dashed card is paused. It has its data, but does not reply.',
-  broken: 'A dashed link carries nothing, and a cross marks a broken one.',
-  vote: 'A violet arrow is a vote, or a Sentinel’s order to promote a replica.',
-  partition: 'A network partition separates the nodes on its two sides.',
+  master: 'A master is solid and has a crown. Its lane holds the nodes of its shard.',
+  replica: 'A replica is outlined. It keeps its place when it is promoted.',
+  stopped: 'A dashed node with a cross is down, because its process has ended.',
+  paused: 'A paused node has its data, but does not reply.',
+  sentinel: 'A Sentinel is a circle. A thin line joins it to the master that it monitors.',
+  keys: 'A node’s bars are its keys. The last ones are hollow while a replica lags, and amber while writes are at risk.',
+  noMaster: 'A hatched lane has no running master on this side of the network.',
+  rejecting: 'A lane is grey, with a no-entry sign, while its master rejects writes.',
+  map: 'The clients have cached this slot map. A dashed amber range is stale. Select the map to see the actual owners.',
+  request: 'A filled dot is a request, and a hollow dot is a reply.',
+  write: 'A moving square is a write on its way to a replica.',
+  report: 'An amber arrow is a failure report, or a link with added latency or packet loss.',
+  vote: 'A black arrow is a vote, a Sentinel’s order to promote a replica, or a slot migration.',
+  broken: 'A dashed link carries nothing. A cross marks where the network drops its packets.',
+  partition: 'A network partition separates the nodes on the two sides of this gap.',
+  voters:
+    'Each dot is a voting master or a Sentinel. It is filled if that node is running on this side of the partition.',
   cut: 'The network drops this node’s packets to or from the named node. “+2” means two more nodes. Select the mark to see the link.',
-  monitor: 'A thin line joins each Sentinel to the master that it monitors.',
-  overdue: 'This node waits for a reply. The ring is full at the timeout.',
-  suspected: 'This node suspects another node (PFAIL or SDOWN).',
-  failed: 'This node knows that a quorum agrees on another node’s failure (FAIL or ODOWN).',
-  quorum:
-    'Amber boxes count the suspicions that one node knows of. The quorum is reached when they are filled up to the line.',
+  timer:
+    'A node’s timer fills while it waits for a reply. It becomes a question mark at PFAIL or SDOWN, and a triangle means FAIL or ODOWN.',
   countdown:
-    'A bar is a candidate’s wait before it asks for votes. It is violet for the wait that ends first.',
-  votes: 'Violet boxes count a candidate’s votes. It wins at the line.',
-  reach: 'Grey boxes count the masters that an isolated master reaches.',
+    'This bar is a candidate’s wait before it asks for votes. It is black for the wait that ends first.',
+  meter:
+    'A meter counts a node’s votes (black), its failure reports (amber) or the masters that it reaches (grey). The line marks the number that it needs.',
   lacking:
-    'Each square is an acknowledged write that the replica below the pile lacks. The pile of an isolated master stays on its side. Select a square to rewind to its write.',
+    'Each square of a pile is an acknowledged write that the replica on this link lacks. Select a square to rewind to its write.',
   sent: 'The master has sent these writes, but the replica has not applied them.',
   merged:
     'More than 50 writes merge into an area. All piles share one scale, so the largest belongs to the replica that is furthest behind its source.',
@@ -29,7 +35,7 @@ export const english = {
   followed: 'This is your own write, or the write that you selected.',
   sync: 'A full sync fills a bar along the replication link.',
   buffer: 'The replica’s output buffer fills towards its limit.',
-  mesh: 'The mesh in the Gossip and Sentinels tabs',
+  mesh: 'Further marks of the mesh, in the Gossip and Sentinels tabs',
   meshLink:
     'A line joins two nodes that know each other, or a Sentinel and a server that it monitors.',
   meshOneKnows:
@@ -46,10 +52,6 @@ export const english = {
   meshChange: 'A blue label announces a node, a role, a slot owner or a recovery.',
   meshSubject:
     'If several nodes are suspected, the marks and the messages are about the outlined one.',
-  meshRings:
-    'The node with this mark waits for a reply (ring), suspects another node (disc), or knows that a quorum agrees on a failure (triangle).',
-  meshMeter:
-    'Each filled box is a vote (violet) or a failure report (amber) that the node beside it has counted. The line is at the number that it needs.',
 } as const;
 
 declare module '../../../../text/i18n/translate.ts' {

@@ -1,7 +1,5 @@
-/** A sample of each mark of the mesh, drawn by the mesh's own components. */
+/** A sample of each mark that the mesh adds to those of the lanes, drawn by the mesh's own components. */
 import type { ReactNode } from 'react';
-import { MeterBoxes } from '../cards/marks/Meter.tsx';
-import { Ring } from '../cards/marks/Ring.tsx';
 import { styleOf } from '../cards/styleOf.ts';
 import { TONES } from '../mesh/describeNews.ts';
 import type { NewsTopic } from '../cards/messages/newsTopic.ts';
@@ -70,23 +68,5 @@ export const MESH_SAMPLES = {
   meshFailure: news('report'),
   meshVote: news('vote'),
   meshChange: news('member'),
-  meshRings: (
-    <span className={styles.rings}>
-      <Ring state="overdue" filled={0.65} />
-      <Ring state="suspected" filled={1} />
-      <Ring state="failed" filled={1} />
-    </span>
-  ),
   meshSubject: <span className={styles.subject} />,
-  countdown: (
-    <MeterBoxes
-      kind="votes"
-      boxes={[]}
-      count={0}
-      needed={0}
-      countdown={{ leads: true, filled: 0.7, time: '' }}
-      width={5}
-    />
-  ),
-  meshMeter: <MeterBoxes kind="votes" boxes={['B', 'C', 'D']} count={1} needed={2} width={5} />,
 } as const;

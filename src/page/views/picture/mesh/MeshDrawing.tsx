@@ -1,5 +1,5 @@
 import { useMemo, useState, type HTMLAttributes, type ReactNode } from 'react';
-import type { Room } from '../../../charts/cards/layoutCards.ts';
+import type { Room } from '../../../charts/lanes/layoutLanes.ts';
 import { ALL_LINKS_MAX } from '../../../charts/mesh/layoutMesh.ts';
 import type { CapturedMessage } from '../../../../model/protocol/Capture.ts';
 import type { Highlight } from '../../../../model/formats/lessons/Lesson.ts';

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react';
+import { CornerDownLeft, X } from 'lucide-react';
 import { useRef, type KeyboardEvent, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { commandText } from '../../../../model/formats/lessons/readableText.ts';
@@ -12,8 +12,8 @@ import { showConsole } from '../../../store/console/openConsole.ts';
 
 const sender = lazyPart(() => import('../../../store/you/sendLine.ts'));
 
-/** A narrower box, in em, uses a proportional font, and leaves out the symbol of Enter and the type of an integer reply. */
-const WIDE_EM = 20;
+/** A narrower box, in em, uses a proportional font, and leaves out the type of an integer reply. */
+const WIDE_EM = 16;
 
 const OWN_EVENTS = {
   onPointerDown: keepFromPicture,
@@ -75,7 +75,6 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
       }}
       {...OWN_EVENTS}
     >
-      <b>{t('you.name')}</b>
       <input
         ref={input}
         className={styles.command}
@@ -91,9 +90,13 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
         onKeyDown={onKeyDown}
       />
       {sent === null ? (
-        <button type="submit" className={styles.send}>
-          {t('you.send')}
-          {isWide && <span aria-hidden> ↵</span>}
+        <button
+          type="submit"
+          className={styles.send}
+          aria-label={t('you.send')}
+          title={t('you.send')}
+        >
+          <CornerDownLeft size="1.1em" aria-hidden />
         </button>
       ) : (
         <button

@@ -17,7 +17,9 @@ test('a card keeps the later buttons that fit if Promote does not', () => {
   nodeFactsStore.setState({ facts });
   const card = cardNamed(modelOf(run), 'A/1');
   const buttonsAt = (width: number) => {
-    const html = renderToStaticMarkup(createElement(CardActions, { card, width }));
+    const html = renderToStaticMarkup(
+      createElement(CardActions, { card, place: { x: 0, y: 0, width: width + 3.2, height: 4 } }),
+    );
     return [...html.matchAll(/data-action="(\w+)"/g)].map(([, action]) => action);
   };
 

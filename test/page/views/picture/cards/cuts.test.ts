@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { CardsModel } from '../../../../../src/page/views/picture/cards/CardsModel.ts';
 import { chooseLinks } from '../../../../../src/page/views/picture/cards/chooseLinks.ts';
-import { cutsOn, fitCard } from '../../../../../src/page/views/picture/cards/fitCard.ts';
+import { fitCard } from '../../../../../src/page/views/picture/cards/fitCard.ts';
 import { readCards } from '../../../../../src/page/views/picture/cards/readCards.ts';
 import { judgeCuts } from '../../../../../tools/screen/cards/judgeCuts.ts';
 import { RecordedRun } from '../../../../../tools/screen/evidence/RecordedRun.ts';
@@ -56,11 +56,15 @@ test.each([
     'mode replication',
     ['A: cannot receive from A/1', 'A/1: cannot send to A'],
   ],
-])('%j is marked on the cards, and has no route of its own', (faults, settings, marks) => {
+])('%j is marked on the cards, and on the links between voters', (faults, settings, marks) => {
   const { model, reasonsAgainst } = cutRun(faults, settings);
 
   expect(marksOf(model)).toEqual(marks);
-  expect(model.links.filter(({ kind }) => kind === 'peer')).toEqual([]);
+  const crossed = model.links.filter(({ kind, isCut }) => kind === 'peer' && isCut);
+  const sending = marks.filter((mark) => !mark.includes('receive') && !mark.includes('/'));
+  expect(crossed.map(({ from, to }) => `${model.names[from]}${model.names[to]}`)).toEqual(
+    sending.map((mark) => mark.replace(/:.* /, '')),
+  );
   expect(reasonsAgainst(model)).toEqual([]);
 });
 
@@ -91,22 +95,24 @@ test('a cut link is never drawn as a working one', () => {
     );
 
   expect([statesTo(2, null), statesTo(0, null), statesTo(-1, [0, 1])]).toEqual([
-    ['up'],
-    [],
+    ['up', 'broken'],
+    ['broken'],
     ['broken'],
   ]);
 });
 
 test('a mark keeps its direction as its card shrinks, and never shortens the name', () => {
   const card = cardNamed(cutRun(['cut A from all one way']).model, 'B/1');
-  const widths = [30, 16, 8.6, 5.6];
+  const context = { machine: null, isStaged: false, hasMeter: false };
+  const fitted = [30, 16, 8.6, 5.6].map((width) =>
+    fitCard(card, { width, height: 2, lines: 0, lane: 0, tags: null }, context, fitIn()),
+  );
 
-  expect(widths.map((width) => cutsOn(card, width, fitIn())[0]?.text)).toEqual([
+  expect(fitted.map(({ cuts }) => cuts[0]?.text)).toEqual([
     'cannot receive from A',
     'from A',
     '←A',
     '',
   ]);
-  for (const width of widths)
-    expect(fitCard(card, { width, lines: 0 }, null, fitIn()).name).toBe('B/1');
+  expect(fitted.map(({ name }) => name)).toEqual(['B/1', 'B/1', 'B/1', 'B/1']);
 });

@@ -73,9 +73,7 @@ test('a shard sends its slots away without a warning, and disappears from every 
   const cluster = groupLargeCluster(setup, summary);
   const { places } = layoutLargeCluster(cluster, 900, 500);
 
-  expect(saidBy(models[12] as CardsModel, 'A').join('; ')).toMatch(
-    /^Being removed; sending to [BCD]; Slots: \d+ · Keys: \d+$/,
-  );
+  expect(saidBy(models[12] as CardsModel, 'A').join('; ')).toMatch(/^Being removed; \d+ keys$/);
   expect(warningsIn(models)).toEqual([]);
   expect(modelOf(run).bands.map(({ nodes }) => nodes)).toEqual([[1, 2, 3, 5, 6, 7]]);
   expect([0, 1, 4, 7].map((node) => findPlace(places, node)?.index)).toEqual([

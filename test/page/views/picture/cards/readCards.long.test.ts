@@ -29,20 +29,13 @@ const PLAIN = 'mode replication';
 const at = (atS: number, faults: readonly string[], settings = ''): CardsModel =>
   modelOf(scriptedRun(settings, faults, atS));
 
-function depthOf(stack: CardsModel['bands'][0]['stacks'][0], node: number): number {
-  const { parent = -1 } = stack.find((card) => card.node === node) ?? {};
-  return parent < 0 ? 0 : 1 + depthOf(stack, parent);
-}
-
-/** Each band's columns, with a dot for each source above a replica. */
-function stacksOf({ bands, names }: CardsModel): readonly string[] {
-  return bands.map(({ stacks }) =>
-    stacks
-      .map((stack) =>
-        stack.map(({ node }) => '.'.repeat(depthOf(stack, node)) + names[node]).join(' '),
-      )
-      .join(' | '),
-  );
+/** The lanes, with a dot for each column before a node. */
+function lanesOf({ lanes, names }: CardsModel): string {
+  return lanes
+    .map(({ members }) =>
+      members.map(({ node, depth }) => '.'.repeat(depth) + names[node]).join(' '),
+    )
+    .join(' | ');
 }
 
 function headingsOf(bands: CardsModel['bands']): readonly string[] {
@@ -62,10 +55,10 @@ function ownersOf({ bar }: CardsModel): readonly string[] {
 describe('a failover in a cluster', () => {
   const KILL = [DELAY, '4 kill A'];
 
-  test('a healthy cluster has a column, a client link and a slot range for each shard', () => {
+  test('a healthy cluster has a lane, a client link and a slot range for each shard', () => {
     const model = at(4, []);
 
-    expect(stacksOf(model)).toEqual(['A .A/1 | B .B/1 | C .C/1']);
+    expect(lanesOf(model)).toBe('A .A/1 | B .B/1 | C .C/1');
     expect(linksOf(model, 'client')).toEqual(['clients>A up', 'clients>B up', 'clients>C up']);
     expect(ownersOf(model)).toEqual(['A', 'B', 'C']);
     expect(textOf(model.bar.verdict)).toBe('All 16\u202f384 slots are served');
@@ -78,12 +71,12 @@ describe('a failover in a cluster', () => {
     const model = modelOf(run);
     const { lost } = run.summary.ledger;
 
-    expect(stacksOf(model)).toEqual(['A .A/1 | B .B/1 | C .C/1']);
+    expect(lanesOf(model)).toBe('A .A/1 | B .B/1 | C .C/1');
     expect(saidBy(model, 'A')).toEqual([
       'Master',
-      '× killed',
-      `${lost} acknowledged writes are lost`,
+      'Killed',
       'It has no data file, so its data is gone',
+      `${lost} acknowledged writes are lost`,
     ]);
     expect(pilesOf(model, 'A')).toEqual([`${lost} lost`]);
     expect(cardNamed(model, 'C').ring).toMatchObject({ state: 'overdue', peer: 0 });
@@ -96,7 +89,7 @@ describe('a failover in a cluster', () => {
     expect(ownersOf(model)).toEqual(['A is down', 'B', 'C']);
   });
 
-  test('the votes converge on the candidate, which rises when it has won', () => {
+  test('the votes converge on the candidate, which keeps its place when it has won', () => {
     const run = scriptedRun('', KILL, 5).until(
       ({ failovers }) => failovers[0]?.scheduledAtUs !== -1,
       9_000,
@@ -111,7 +104,7 @@ describe('a failover in a cluster', () => {
     expect(waiting.meters).toMatchObject([{ kind: 'votes', node: 3, count: 0, needed: 2 }]);
     expect(won.meters).toMatchObject([{ kind: 'votes', node: 3, count: 2, needed: 2 }]);
     expect(saidBy(won, 'B')).toContain('voted for A/1');
-    expect(stacksOf(won)).toEqual(['A/1 A | B .B/1 | C .C/1']);
+    expect(lanesOf(won)).toBe('A .A/1 | B .B/1 | C .C/1');
     expect([saidBy(won, 'A/1')[0], saidBy(won, 'A')[0]]).toEqual(['New master', 'Replaced master']);
     const later = modelOf(run.to(12_000));
     expect(linksOf(later, 'vote')).toEqual([]);
@@ -120,7 +113,7 @@ describe('a failover in a cluster', () => {
   });
 
   test.each(['', 'replicas 3', SENTINEL, 'masters 10; replicas 2'])(
-    'with “%s”, only the old and the new master move, and they swap places',
+    'with “%s”, a failover moves no node',
     (settings) => {
       const room = { widthPx: 1_366, heightPx: 375, basePx: 14, leastPx: 12 };
       const run = scriptedRun(settings, [DELAY], 11);
@@ -134,22 +127,21 @@ describe('a failover in a cluster', () => {
         { length: 24 },
         (_, step) => (run.to(11_000 + 250 * step), places().join(' ')),
       );
-      const winner = run.summary.failovers[0]?.winner ?? -1;
-      const swapped = before.with(0, before[winner]!).with(winner, before[0]!);
 
-      expect([...new Set(seen)]).toEqual([before.join(' '), swapped.join(' ')]);
+      expect(run.summary.failovers[0]?.outcome).toBe('won');
+      expect([...new Set(seen)]).toEqual([before.join(' ')]);
     },
   );
 
-  test('a replica that changes its master moves to that column, also after its promotion', () => {
+  test('a replica that changes its master moves to that lane, and stays there after its promotion', () => {
     const run = scriptedRun('replicas 2', [], 3);
     const mover = run.summary.nodes.find(({ name }) => name === 'A/2')?.index ?? -1;
     run.type(mover, `CLUSTER REPLICATE ${run.summary.nodes[1]?.id}`).to(14_000);
-    expect(stacksOf(modelOf(run))).toEqual(['A .A/1 | B .B/1 .A/2 .B/2 | C .C/1 .C/2']);
+    expect(lanesOf(modelOf(run))).toBe('A .A/1 | B .B/1 .B/2 .A/2 | C .C/1 .C/2');
 
     run.type(mover, 'CLUSTER FAILOVER').to(18_000);
 
-    expect(stacksOf(modelOf(run))).toEqual(['A .A/1 | A/2 .B/1 .B .B/2 | C .C/1 .C/2']);
+    expect(lanesOf(modelOf(run))).toBe('A .A/1 | B .B/1 .B/2 .A/2 | C .C/1 .C/2');
   });
 
   test('only the followed shard of a deployment that is too large has cards', () => {
@@ -167,8 +159,8 @@ describe('a failover in a cluster', () => {
 describe('network faults', () => {
   test('the side of a replaced master names it, instead of counting no masters', () => {
     expect(headingsOf(at(12, ['4 cut A from all']).bands)).toEqual([
-      'Minority, A has been replaced',
       'Majority, 3 of 3 masters',
+      'Minority, A has been replaced',
     ]);
   });
 
@@ -185,19 +177,19 @@ describe('network faults', () => {
     expect(linksOf(failing, 'replication')).toEqual(['A>A/1 broken']);
   });
 
-  test('each side of a partition is a band with the same columns', () => {
+  test('each side of a partition is a column', () => {
     const cut = '4 cut A, B/1, C/2 from A/1, A/2, B, B/2, C, C/1';
     expect(headingsOf(at(5, [cut], 'replicas 2').bands)).toEqual([
-      'Minority, 1 of 3 masters',
       'Majority, 2 of 3 masters',
+      'Minority, 1 of 3 masters',
     ]);
 
     const model = at(12, [cut], 'replicas 2');
 
-    expect(stacksOf(model)[0]).toBe('A | B/1 | C/2');
+    expect(model.bands[1]?.nodes.map((node) => model.names[node])).toEqual(['A', 'B/1', 'C/2']);
     expect(model.bands.map(({ view }) => view && textOf(view))).toEqual([
-      'Slot owners as A sees them: 0–5460 A, 5461–10922 B, 10923–16383 C',
       expect.stringMatching(/sees them: 0–5460 A\/\d, /),
+      'Slot owners as A sees them: 0–5460 A, 5461–10922 B, 10923–16383 C',
     ]);
     expect(saidBy(model, 'A')).toEqual(expect.arrayContaining(['Old master', 'Rejects writes']));
     expect(saidBy(model, 'B/1')).toContain('No link to its master');
@@ -206,17 +198,17 @@ describe('network faults', () => {
 
   test('a side whose masters are down has no majority', () => {
     expect(headingsOf(at(5, ['4 isolate A', '4 kill B']).bands)).toEqual([
-      'No majority, 1 of 3 masters',
       'No majority, 1 of 3 masters running',
+      'No majority, 1 of 3 masters',
     ]);
   });
 
   test('the clients stand on the only side that they reach', () => {
     const model = at(5, ['4 cut A from all and clients']);
 
-    expect(model.instances[0]?.band).toBe(1);
+    expect(model.instances[0]?.band).toBe(0);
     expect(ownersOf(model)[0]).toBe('Clients cannot reach A');
-    expect(headingsOf(model.bands)[0]).toBe('Minority, no clients, 1 of 3 masters');
+    expect(headingsOf(model.bands)[1]).toBe('Minority, no clients, 1 of 3 masters');
     expect(linksOf(model, 'client')[0]).toBe('clients>A broken');
   });
 });
@@ -238,11 +230,11 @@ describe('Sentinel and plain replication', () => {
     const alone = at(16, ['12 kill A', '12 kill S2', '12 kill S3'], SENTINEL);
 
     expect(cardNamed(alone, 'S1').ring?.state).toBe('suspected');
-    expect(saidBy(alone, 'S1').at(-1)).toBe(
+    expect(textOf(alone.meters[0]!.says)).toBe(
       'Sentinels that S1 knows to see A as down: 1. The quorum is 2.',
     );
     expect(linksOf(alone, 'monitor')).toEqual(['S1>A connecting']);
-    expect(saidBy(alone, 'S2')).toEqual(['Sentinel', '× killed']);
+    expect(saidBy(alone, 'S2')).toEqual(['Sentinel', 'Killed']);
   });
 
   test('in a split brain, the old master has writes at risk, and each side monitors its master', () => {
@@ -250,8 +242,8 @@ describe('Sentinel and plain replication', () => {
     const model = modelOf(run);
 
     expect(headingsOf(model.bands)).toEqual([
-      'Minority, 1 of 3 Sentinels',
       'Majority, 2 of 3 Sentinels',
+      'Minority, 1 of 3 Sentinels',
     ]);
     expect(saidBy(model, 'A')[0]).toBe('Old master');
     expect(saidBy(model, 'S1')).toContain('Master: A (outdated)');
@@ -288,16 +280,14 @@ describe('Sentinel and plain replication', () => {
     );
 
     expect(pilesOf(modelOf(run), 'A')).toContain(`${run.summary.ledger.lost} lost`);
-    expect(saidBy(modelOf(run), 'A')).toContain('Empty: it has no keys');
+    expect(saidBy(modelOf(run), 'A')).toContain('no keys');
   });
 
   test('a replica of a replica follows its source', () => {
     const run = scriptedRun(PLAIN, [], 8);
     const { ip, port } = run.summary.nodes[1] ?? {};
 
-    expect(stacksOf(modelOf(run.type(2, `REPLICAOF ${ip} ${port}`).to(9_000)))).toEqual([
-      'A .A/1 ..A/2',
-    ]);
+    expect(lanesOf(modelOf(run.type(2, `REPLICAOF ${ip} ${port}`).to(9_000)))).toBe('A .A/1 ..A/2');
   });
 
   test('a few keys are shown with their values, except while a prediction is open', () => {

@@ -36,7 +36,7 @@ test('an instance keeps its side when a node moves, and can be moved itself', ()
 
   expect(bandsAfter(1, 0)).toEqual([0, 1, -1]);
   expect(bandsAfter(instanceEnd(2), 0)).toEqual([0, 1, 0]);
-  expect(bandsAfter(instanceEnd(0), -1)).toEqual([-1, 1, 0]);
+  expect(bandsAfter(instanceEnd(0), -1)).toEqual([-1, 0, 1]);
 });
 
 test('a typed key shows its slot, its redirection, and its value on the master first', () => {

@@ -6,6 +6,7 @@ import { arrangeAll, shapesOf } from '../../../../../src/page/views/picture/card
 import type { CardsModel } from '../../../../../src/page/views/picture/cards/CardsModel.ts';
 import { readCards } from '../../../../../src/page/views/picture/cards/readCards.ts';
 import { AUTOMATIC } from '../../../../../src/page/views/timeline/camera.ts';
+import { fitCard } from '../../../../../src/page/views/picture/cards/fitCard.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 import {
   cardNamed,
@@ -74,19 +75,16 @@ test('a replica shows one stale read, and has an arrow from the clients in every
   expect(Object.keys(sharesOf(readCards({ ...moment, subject: 'writes' })))).toContain('A/1');
 });
 
-test('twelve equally wide cards fit beside the side panel of a laptop', () => {
-  const shapes = shapesOf(modelOf(simulate('twelveNodes', 4)), fitIn());
-  const { cards } = arrangeAll(shapes, {
-    widthPx: 990,
-    heightPx: 340,
-    basePx: 14,
-    leastPx: 12,
-  }).layout;
+test('beside the side panel of a laptop, each of six thin masters shows its CPU share', () => {
+  const model = modelOf(simulate('twelveNodes', 4));
+  const room = { widthPx: 990, heightPx: 340, basePx: 14, leastPx: 13 };
+  const { cards } = arrangeAll(shapesOf(model, fitIn()), room).layout;
+  const context = { machine: null, isStaged: false, hasMeter: false };
+  const badges = cards
+    .filter(({ node }) => node < 6)
+    .map((place) => fitCard(model.cards[place.node]!, place, context, fitIn()).badges[0]?.text);
 
-  expect(cards.filter(({ lines }) => lines >= 2)).toHaveLength(12);
-  expect(
-    new Set(cards.filter(({ node }) => node < 6).map(({ width }) => width.toFixed(2))).size,
-  ).toBe(1);
+  expect(badges).toEqual(Array(6).fill(expect.stringMatching(/\d %$|overloaded/)));
 });
 
 test('a failover takes over the cards and keeps its phases, and then the load returns', () => {

@@ -68,7 +68,9 @@ test.each([
 ])('the rings, the first meter and the headline are about %s', (name, node) => {
   const run = atElection();
   const moment = momentOf(run, 0, [name]);
-  const { cards, meters } = readCards(moment);
+  const { meters } = readCards(moment);
+  // Only a step that names the opinions keeps the rings during an election.
+  const { cards } = readCards({ ...moment, shown: ['opinions'] });
   const mesh = readMesh({
     ...moment,
     summary: { ...moment.summary, gossip: gossipView(run.world, -1) },
@@ -101,6 +103,7 @@ test('a meter on a narrow card keeps its names if only one of them is long', () 
   const meter = {
     node: 6,
     kind: 'votes',
+    about: 1,
     titled: 'votes',
     needed: 3,
     count: 3,
@@ -135,7 +138,9 @@ test('a replica that is cut off from a healthy master states its lag without a p
 test('no write is said to be at risk while that would answer a question', () => {
   const moment = momentOf(scriptedRun('', ['4 cut A from B, C, A/1, B/1, C/1'], 9));
   const says = (hidesRisk: boolean): boolean =>
-    JSON.stringify(readCards({ ...moment, hidesRisk })).includes('atRisk');
+    JSON.stringify(readCards({ ...moment, hidesRisk })).match(
+      /"atRisk"[^:]|"atRisk":[1-9]|cards\.atRisk/,
+    ) !== null;
 
   expect([says(false), says(true)]).toEqual([true, false]);
 });

@@ -101,9 +101,7 @@ test.each(sampleOf(SEEDS, 10))(
     expect(counted('cards.lost')).toBeGreaterThanOrEqual(countNewLosses(seed, run));
     expect(counted('cards.lost')).toBeLessThanOrEqual(summary.ledger.lost);
     expect(leaks).toEqual([]);
-    expect(bands.flatMap(({ stacks, sentinels }) => [...stacks.flat(), ...sentinels])).toHaveLength(
-      summary.nodes.length,
-    );
+    expect(bands.flatMap(({ nodes }) => nodes)).toHaveLength(summary.nodes.length);
     expect(
       cards.flatMap(phrasesOf).filter((one) => wordingsOf(fitIn().t, one).length === 0),
     ).toEqual([]);

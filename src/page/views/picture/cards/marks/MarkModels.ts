@@ -10,6 +10,9 @@ import type { Phrase } from '../Phrase.ts';
 
 export interface PileModel {
   readonly node: number;
+  readonly shard: number;
+  /** The node towards which the pile's link leads, or -1. */
+  readonly towards: number;
   /** The node beside whose card the pile stands, or -1 if another pile has all its writes. */
   readonly beside: number;
   readonly kind: 'lacking' | NodePile['kind'];
@@ -26,7 +29,7 @@ export interface RingModel extends Pick<TimeoutMark, 'state' | 'peer'> {
   readonly says: Phrase;
 }
 
-export interface MeterModel extends Pick<Meter, 'node' | 'kind' | 'needed'> {
+export interface MeterModel extends Pick<Meter, 'node' | 'kind' | 'about' | 'needed'> {
   /** Selects the title. Among several suspects, the title of a vote or a quorum names its master. */
   readonly titled: Meter['kind'] | 'votesAbout' | 'quorumAbout' | 'delay';
   /** The name in each box. The counted nodes come first. */

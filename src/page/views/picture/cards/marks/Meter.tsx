@@ -5,7 +5,11 @@ import styles from './Marks.module.css';
 
 /** These lengths are in em, and match Marks.module.css. */
 const GAP = 0.5;
-const BOX = { widthMax: 2.4, padding: 0.55, shareMax: { onCard: 0.55, apart: 0.42 } };
+const PADDING = 1;
+/** More voters than this have no names, and then no boxes. */
+const NAMED_MAX = 7;
+const BOXES_MAX = 15;
+const BOX = { widthMax: 1.65, padding: 0.9, shareMax: { onCard: 0.55, apart: 0.36 } };
 
 interface MeterProps {
   readonly meter: MeterModel;
@@ -15,10 +19,13 @@ interface MeterProps {
 }
 
 /** A row of boxes, with a line at the number that is needed. */
-export function Meter({ meter, width, isOnCard }: MeterProps) {
+export function Meter({ meter, width: outerWidth, isOnCard }: MeterProps) {
+  const width = outerWidth - PADDING;
   const { t, all, measure } = useFit();
-  const { kind, titled, boxes, says } = meter;
-  const tone = kind === 'votes' ? 'vote' : 'plain';
+  const { kind, titled, says, countdown } = meter;
+  const hasBoxes = countdown !== undefined || meter.boxes.length <= BOXES_MAX;
+  const boxes = hasBoxes ? meter.boxes.slice(0, BOXES_MAX) : [];
+  const tone = 'strong';
   const title = say(`cards.${isOnCard ? 'meterTitle' : 'meterOf'}_${titled}`, tone, says.params);
   const evenWidth = Math.min(
     boxes.length * BOX.widthMax,
@@ -27,7 +34,10 @@ export function Meter({ meter, width, isOnCard }: MeterProps) {
   const needs = boxes.map((one) => measure(one, true) + BOX.padding);
   // One long name, such as that of a promoted replica, gets a wider box instead of hiding all names.
   // On a narrow card, the names take the room of the title.
-  const isUneven = Math.max(...needs) > evenWidth / boxes.length && sumOf(needs) <= width;
+  const isUneven =
+    Math.max(...needs) > evenWidth / boxes.length &&
+    sumOf(needs) <= width &&
+    boxes.length <= NAMED_MAX;
   const boxesWidth = isUneven ? sumOf(needs) : evenWidth;
   const tally = say('cards.meterCount', 'plain', says.params);
   const room = width - boxesWidth - GAP;
@@ -37,19 +47,27 @@ export function Meter({ meter, width, isOnCard }: MeterProps) {
   const drawnWidth = name || count ? boxesWidth : wholeWidth;
   const hasNames = isUneven || Math.max(...needs) <= drawnWidth / boxes.length;
   return (
-    <p className={styles.meter} data-testid="meter" title={longestOf(t, says)} data-part>
+    <p
+      className={styles.meter}
+      data-testid="meter"
+      data-kind={kind}
+      title={longestOf(t, says)}
+      data-part
+    >
       <span className="visually-hidden">{longestOf(t, says)} </span>
       {name && (
         <span data-tone={tone} aria-hidden>
           {name}{' '}
         </span>
       )}
-      <MeterBoxes
-        {...meter}
-        boxes={hasNames ? boxes : boxes.map(() => '')}
-        width={drawnWidth}
-        shares={isUneven ? needs : undefined}
-      />
+      {hasBoxes && (
+        <MeterBoxes
+          {...meter}
+          boxes={hasNames ? boxes : boxes.map(() => '')}
+          width={drawnWidth}
+          shares={isUneven ? needs : undefined}
+        />
+      )}
       {count && <span aria-hidden> {count}</span>}
     </p>
   );

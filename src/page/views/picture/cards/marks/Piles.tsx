@@ -9,15 +9,16 @@ import {
   squareOf,
   type PileScale,
 } from '../../../../charts/cards/pileGeometry.ts';
+import { hueOfShard } from '../../../shared/chart/hueOf.ts';
 import { canFollowWrites, followWrite } from '../../../../store/followWrite.ts';
-import { Parts } from '../Bands.tsx';
+import { Parts } from '../Parts.tsx';
 import { shortenToFit } from '../fitCard.ts';
 import { longestOf, sayCount } from '../Phrase.ts';
 import { styleOf } from '../styleOf.ts';
 import { useFit } from '../useFit.ts';
 import type { PileModel } from './MarkModels.ts';
 import styles from './Marks.module.css';
-import type { PlacedPiles } from './placePiles.ts';
+import type { PlacedPile } from './placePiles.ts';
 import { Squares } from './Squares.tsx';
 
 const LABEL = { height: 1.6, padding: 0.9, distance: 0.6, widthMin: 5 };
@@ -28,29 +29,41 @@ const STEPS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
-interface PilesProps extends PlacedPiles {
+interface PilesProps {
+  readonly piles: readonly PlacedPile[];
   readonly names: readonly string[];
   readonly isInteractive: boolean;
 }
 
 /** The piles with their captions. */
-export function Piles({ piles, scale, names, isInteractive }: PilesProps) {
+export function Piles({ piles, names, isInteractive }: PilesProps) {
   const { t } = useFit();
-  return piles.map(({ pile, squares, caption }) => {
+  return piles.map(({ pile, scale, squares, caption }) => {
     const { node, kind, contents } = pile;
     const sent = contents.sent > 0 ? [sayCount('cards.pileSent', 'plain', contents.sent)] : [];
     const text = [...pile.caption, ...sent].map((one) => longestOf(t, one)).join(' · ');
     const drawn = squares && { pile, scale, room: squares };
     return (
-      <div key={`${kind} ${node}`} data-pile={`${kind} ${names[node]}`} data-count={contents.count}>
+      <div
+        key={`${kind} ${node}`}
+        data-pile={`${kind} ${names[node]}`}
+        data-count={contents.count}
+        style={hueOfShard(pile.shard)}
+      >
         {drawn && <PileDrawing {...drawn} text={text} />}
         {drawn && isInteractive && contents.count > 0 && canFollowWrites() && (
           <PileButton {...drawn} text={text} />
+        )}
+        {!drawn && !caption && kind === 'lacking' && (
+          <p className="visually-hidden" data-testid="replication-lag">
+            {names[node]}: {text}
+          </p>
         )}
         {caption && (
           <p
             className={styles.caption}
             style={styleOf(caption)}
+            data-kind={kind}
             data-testid={kind === 'lacking' ? 'replication-lag' : undefined}
             aria-hidden={drawn !== null}
           >

@@ -23,15 +23,14 @@ export function Squares({ kind, boxes, pitch }: SquaresProps) {
     kind === 'lost' || kind === 'followedLost'
       ? strikePath(tiles)
       : kind === 'atRisk'
-        ? hatchPath(boxes, pitch * 0.42)
+        ? hatchPath(tiles)
         : '';
   return (
     <path
       className={styles.squares}
       data-squares={kind}
-      data-merged={tiles.length > boxes.length || undefined}
       strokeWidth={Math.max(0.06, pitch * 0.09)}
-      d={outlinePath(inside === '' ? tiles : boxes) + inside}
+      d={outlinePath(tiles, pitch * 0.2) + inside}
     />
   );
 }

@@ -1,101 +1,137 @@
-/** Gives each pile its part of the room beside its node, and finds the scale that all piles share. */
-import { bottomOf, type Box } from '../../../../charts/cards/Box.ts';
-import type { CardsLayout } from '../../../../charts/cards/CardsLayout.ts';
+/** Gives each pile its part of the room beside its node, and finds the scale of its squares. */
+import { bottomOf, centreOf, type Box } from '../../../../charts/cards/Box.ts';
+import type { CardsLayout, PileArea } from '../../../../charts/cards/CardsLayout.ts';
 import { pileExtent, pileScaleFor, type PileScale } from '../../../../charts/cards/pileGeometry.ts';
-import { isBold, longestOf } from '../Phrase.ts';
-import type { Fit } from '../useFit.ts';
 import type { PileModel } from './MarkModels.ts';
 
 const GAP = 0.5;
-/** This height has room for the followed write's label, and for a finger. */
-const RAISED_HEIGHT_MIN = 2;
-/** The width that the largest pile leaves for that label. */
+/** In a narrower area, a square would be a speck. */
+const AREA_WIDTH_MIN = 2.5;
+/** The width that the largest pile leaves for the label of the followed write. */
 const LABEL_ROOM = 6.5;
-const CAPTION_HEIGHT = 1.4;
-/** The least room in which a caption stands below the squares, and beside them. */
-const BELOW = { width: 6.5, height: 3.2 };
-/** In a lower gap, the caption of an empty pile stays close to its card. */
-const BESIDE_LINK_HEIGHT_MIN = 5.2;
-const BESIDE = { width: 20, height: CAPTION_HEIGHT };
+/** A wider caption would have room for a whole sentence, which the headline already has. */
+const CAPTION = { height: 1.4, widthMin: 4.6, widthMax: 16.5 };
+/** The squares and the caption keep this distance from their link. */
+const LINK_CLEARANCE = 0.3;
+/** The least height at which a link has squares above it and a caption below. */
+const ON_LINK_HEIGHT_MIN = 4.9;
+/** The least width at which a caption stands beside the squares. */
+const BESIDE_WIDTH_MIN = 12;
 
 export interface PlacedPile {
   readonly pile: PileModel;
-  /** The room that links must avoid, or null if nothing is drawn. */
-  readonly box: Box | null;
+  readonly scale: PileScale;
   readonly squares: Box | null;
   /** Without a caption, the node's card has the pile's text. */
   readonly caption: Box | null;
 }
 
-export interface PlacedPiles {
-  readonly piles: readonly PlacedPile[];
-  readonly scale: PileScale;
-}
-
+/**
+ * @param isStaged whether a lesson step names the piles, so that even an empty one has a caption
+ * @param taken a meter, which takes its area from the piles
+ */
 export function placePiles(
   models: readonly PileModel[],
   layout: CardsLayout,
-  fit: Fit,
-): PlacedPiles {
-  const areas = new Map(layout.cards.map(({ node, pileArea }) => [node, pileArea]));
+  isStaged: boolean,
+  taken?: Box,
+): readonly PlacedPile[] {
+  const areas = new Map(models.map((pile) => [pile, areaOf(pile, layout, taken)]));
   const drawn = models.filter(({ contents }) => contents.count > 0 || contents.bufferShare > 0);
-  const piles = models.map((pile): PlacedPile => {
-    const area = areas.get(pile.beside);
-    const sharing = drawn.filter(
-      ({ beside }) => areas.get(beside)?.x === area?.x && areas.get(beside)?.y === area?.y,
-    );
-    if (!area || !sharing.includes(pile)) {
-      const isLone = area && sharing.length === 0 && !layout.isDense;
-      const caption = isLone ? placeLoneCaption(pile, area, fit) : null;
-      return { pile, box: caption, squares: null, caption };
+  const piles = models.map((pile): Omit<PlacedPile, 'scale'> => {
+    const area = areas.get(pile);
+    const shares = (other: PileModel): boolean => isSameArea(areas.get(other), area);
+    const sharing = drawn.filter(shares);
+    if (!area || area.width < AREA_WIDTH_MIN) return { pile, squares: null, caption: null };
+    if (!sharing.includes(pile)) {
+      const isLone = sharing.length === 0 && models.filter(shares).length === 1;
+      const isRoutine = ['cards.inSync', 'cards.link_down'].includes(pile.caption[0]?.key ?? '');
+      const caption = isLone && (isStaged || !isRoutine) ? divide(area).caption : null;
+      return { pile, squares: null, caption };
     }
     const step = (area.width + GAP) / sharing.length;
-    const box = { ...area, x: area.x + sharing.indexOf(pile) * step, width: step - GAP };
-    return { pile, box, ...(layout.isDense ? { squares: box, caption: null } : divide(box)) };
+    return {
+      pile,
+      ...divide({ ...area, x: area.x + sharing.indexOf(pile) * step, width: step - GAP }),
+    };
   });
+  // The safe writes of a new master must not shrink the writes that are in danger.
+  const scaleOf = (isSafe: boolean): PileScale =>
+    scaleFor(
+      piles.filter(({ pile }) => (pile.kind === 'only') === isSafe),
+      layout,
+    );
+  const safe = scaleOf(true);
+  const shared = scaleOf(false);
+  return piles.map((one) => ({ ...one, scale: one.pile.kind === 'only' ? safe : shared }));
+}
+
+function scaleFor(piles: readonly Omit<PlacedPile, 'scale'>[], layout: CardsLayout): PileScale {
   const least = (side: 'width' | 'height'): number =>
     Math.min(layout[side], ...piles.flatMap(({ squares }) => squares?.[side] ?? []));
   const hasLabel =
-    models.some(({ followed }) => followed !== null) && least('width') >= 2 * LABEL_ROOM;
-  const scale = pileScaleFor({
-    width: least('width') - (hasLabel ? LABEL_ROOM : 0),
-    height: least('height'),
-  });
-  const isBelowCard = ({ pile, box }: PlacedPile): boolean =>
-    layout.cards.some(({ node, y }) => node === pile.beside && box !== null && y < box.y);
-  return { piles: piles.map((one) => (isBelowCard(one) ? raise(one, scale) : one)), scale };
+    piles.some(({ pile }) => pile.followed !== null) && least('width') >= 2 * LABEL_ROOM;
+  const room = { width: least('width') - (hasLabel ? LABEL_ROOM : 0), height: least('height') };
+  return pileScaleFor(room, Math.max(0, ...piles.map(({ pile }) => pile.contents.count)));
 }
 
-/** Moves a master's pile up to its card, so that it does not seem to belong to the replica below. */
-function raise(placed: PlacedPile, scale: PileScale): PlacedPile {
-  const { pile, squares, caption } = placed;
-  if (squares === null || pile.contents.bufferShare > 0) return placed;
-  const needed = Math.max(RAISED_HEIGHT_MIN, pileExtent(pile.contents.count, scale).height);
-  const unused = Math.max(0, squares.height - needed);
-  return {
-    ...placed,
-    squares: { ...squares, height: squares.height - unused },
-    caption: caption && { ...caption, y: caption.y - unused },
-  };
+/** A pile stands on its link or, if it has none, on the side of the other nodes of its shard. */
+function areaOf(
+  { beside, towards }: PileModel,
+  { cards }: CardsLayout,
+  taken?: Box,
+): PileArea | null {
+  const card = cards.find(({ node }) => node === beside);
+  if (card === undefined) return null;
+  const other = cards.find(({ node, x }) => node === towards && x !== card.x);
+  const isRight = other
+    ? other.x > card.x
+    : cards.some(({ lane, x }) => lane === card.lane && x > card.x);
+  const { left, right } = card.piles;
+  const area = isRight ? (right ?? left) : (left ?? right);
+  const isTaken =
+    area &&
+    taken &&
+    taken.x > area.x &&
+    taken.x < area.x + area.width &&
+    Math.abs(centreOf(taken).y - centreOf(area).y) < 0.1;
+  return isTaken ? { ...area, width: taken.x - GAP - area.x } : area;
 }
 
-function divide(box: Box): Pick<PlacedPile, 'squares' | 'caption'> {
+/** Two cards compute the area between them separately, so its edges may differ by a rounding error. */
+function isSameArea(one: Box | null | undefined, other: Box | null | undefined): boolean {
+  if (!one || !other) return false;
+  const overlap = (start: 'x' | 'y', size: 'width' | 'height'): number =>
+    Math.min(one[start] + one[size], other[start] + other[size]) -
+    Math.max(one[start], other[start]);
+  return overlap('x', 'width') > 0.1 && overlap('y', 'height') > 0.1;
+}
+
+function divide({ isAbove, ...box }: PileArea): Pick<PlacedPile, 'squares' | 'caption'> {
   const { x, width, height } = box;
-  const line = { ...box, y: bottomOf(box) - CAPTION_HEIGHT, height: CAPTION_HEIGHT };
-  if (width >= BELOW.width && height >= BELOW.height)
-    return { squares: { ...box, height: height - CAPTION_HEIGHT - 0.15 }, caption: line };
-  if (width < BESIDE.width || height < BESIDE.height) return { squares: box, caption: null };
+  const line = { x, width: Math.min(width, CAPTION.widthMax), height: CAPTION.height };
+  if (!isAbove) {
+    const isHigh = height >= ON_LINK_HEIGHT_MIN;
+    const caption = { ...line, y: centreOf(box).y + 2 * LINK_CLEARANCE };
+    const squares = { ...box, height: height / 2 - (isHigh ? LINK_CLEARANCE : 0.1) };
+    return { squares, caption: isHigh && width >= CAPTION.widthMin ? caption : null };
+  }
+  if (width < BESIDE_WIDTH_MIN) return { squares: box, caption: null };
   const half = width / 2;
-  return { squares: { ...box, width: half - GAP }, caption: { ...line, x: x + half, width: half } };
+  const caption = { ...line, x: x + half, y: bottomOf(box) - CAPTION.height, width: half };
+  return { squares: { ...box, width: half - GAP }, caption };
 }
 
-/** The caption of an empty pile stands beside the middle of its link, and takes little room from other links. */
-function placeLoneCaption({ caption: [first] }: PileModel, area: Box, fit: Fit): Box | null {
-  if (first === undefined || divide(area).caption === null) return null;
-  const text = fit.measure(longestOf(fit.t, first), isBold(first));
-  const y =
-    area.y + (area.height - CAPTION_HEIGHT) * (area.height > BESIDE_LINK_HEIGHT_MIN ? 0.4 : 0.8);
-  // The width changes in steps, so that a new figure rarely changes the links' routes.
-  const width = Math.min(area.width, 4 * Math.ceil(text / 4));
-  return { x: area.x, y, width, height: CAPTION_HEIGHT };
+/** The room that other links and labels should leave free. It grows in steps, so that a new figure rarely changes a route. */
+export function boxesOfPiles(piles: readonly PlacedPile[]): readonly Box[] {
+  return piles.flatMap(({ pile: { contents, followed }, scale, squares, caption }) => {
+    const used = 4 * Math.ceil(pileExtent(contents.count, scale).width / 4);
+    const isWhole = followed !== null || contents.bufferShare > 0;
+    return [
+      ...(squares
+        ? [isWhole ? squares : { ...squares, width: Math.min(used, squares.width) }]
+        : []),
+      ...(caption ? [caption] : []),
+    ];
+  });
 }

@@ -39,6 +39,7 @@ export function readMeters(moment: CardsMoment, nodes: readonly number[]): reado
     return {
       node,
       kind,
+      about,
       titled: delay ? 'delay' : titleOf(moment, kind),
       needed,
       // A quorum can be higher than the number of Sentinels.
@@ -60,8 +61,9 @@ export function readMeters(moment: CardsMoment, nodes: readonly number[]): reado
  * a node reaches are left out during a partition, whose sides say whether they have a majority.
  */
 function isAside(moment: CardsMoment, { node, kind, about }: Meter): boolean {
+  if (kind === 'reach')
+    return moment.network.sides.length > 0 && (!moment.isStaged || moment.suspect >= 0);
   if (moment.suspect < 0 || about === moment.suspect) return false;
-  if (kind === 'reach') return moment.network.sides.length > 0;
   return moment.isCluster && moment.factsOf(node).isMaster;
 }
 

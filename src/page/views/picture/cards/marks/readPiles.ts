@@ -60,7 +60,9 @@ function readLacking(moment: CardsMoment, pile: ReplicaPile, nodes: readonly num
   const beside = count > 0 && nodes.includes(pile.source) ? choosePlace(moment, pile) : node;
   return {
     node,
+    shard: moment.shardOf(node),
     beside,
+    towards: beside === node ? pile.source : node,
     kind: 'lacking',
     contents: { count, writes, followedAt, sent, bufferShare },
     followed: followedIn(moment, pile),
@@ -69,8 +71,8 @@ function readLacking(moment: CardsMoment, pile: ReplicaPile, nodes: readonly num
 }
 
 /**
- * If a partition separates a master from all its replicas, the largest of their piles stays below the
- * master, because the writes have not crossed. Above another replica, it would seem to be that one's.
+ * If a partition separates a master from all its replicas, the largest of their piles stays beside the
+ * master, because the writes have not crossed. The master's pile of writes at risk replaces it.
  */
 function choosePlace(moment: CardsMoment, { node, source }: ReplicaPile): number {
   const side = moment.network.sides.find((one) => one.includes(source));
@@ -78,6 +80,8 @@ function choosePlace(moment: CardsMoment, { node, source }: ReplicaPile): number
     return node;
   const piles = moment.marks.replicas.filter((one) => one.source === source);
   if (piles.some((one) => side.includes(one.node))) return node;
+  const isAtRisk = moment.marks.piles.some((one) => one.node === source && one.kind === 'atRisk');
+  if (isAtRisk && !moment.run.hidesRisk) return -1;
   return piles.toSorted((a, b) => b.count - a.count)[0]?.node === node ? source : -1;
 }
 
@@ -90,7 +94,9 @@ function readOwn(moment: CardsMoment, { recent, ...whole }: NodePile): readonly 
   return [
     {
       node,
+      shard: moment.shardOf(node),
       beside: node,
+      towards: -1,
       kind,
       contents: { ...writes, sent: 0, bufferShare: 0 },
       followed: followedIn(moment, pile),

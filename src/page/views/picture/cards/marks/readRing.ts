@@ -8,7 +8,20 @@ import type { RingModel } from './MarkModels.ts';
 /** A ring fills in this many steps, each of which renders its card. */
 export const RING_STEPS = 12;
 
-/** @param isShown whether the node shows its opinions, which depends on the size of the cards by default */
+/**
+ * Whether a node's timeout matters in the present phase: a voter's until the failure is agreed, and a
+ * replica's if no voter watches its master. A lesson step that names `opinions` shows every node's.
+ */
+export function isActing(moment: CardsMoment, node: number): boolean {
+  const mark = moment.timeoutOf(node);
+  if (mark === undefined || !moment.showsOpinionOf(node)) return false;
+  if (moment.isStaged) return true;
+  if (mark.setting === 'repl-timeout') return !moment.isCluster && moment.sentinels.length === 0;
+  if (moment.isCluster) return moment.owners.has(node) && mark.state !== 'failed';
+  return !moment.marks.meters.some(({ kind, about }) => kind === 'votes' && about === mark.peer);
+}
+
+/** @param isShown whether the node shows its opinions */
 export function readRing(
   moment: CardsMoment,
   node: number,

@@ -2,6 +2,7 @@ import { memoizeLast } from '../../../../../model/base/memoizeLast.ts';
 import { boxAround, type Box } from '../../../../charts/cards/Box.ts';
 import {
   freePlaceAlongside,
+  freePlaceNear,
   freePlaceOn,
   lengthOf,
   pointAlong,
@@ -68,6 +69,7 @@ function findPlace(
   const symbol = boxAround(pointAlong(route, progress), SYMBOL_SIZE, SYMBOL_SIZE);
   return (
     freePlaceAlongside(route, end, size, [...taken, symbol], layout) ??
-    freePlaceAlongside(route, end, size, taken, layout)
+    freePlaceAlongside(route, end, size, taken, layout) ??
+    freePlaceNear(route, size, taken, layout)
   );
 }

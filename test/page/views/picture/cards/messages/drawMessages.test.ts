@@ -32,7 +32,7 @@ function trafficOf(run: ReturnType<typeof scriptedRun>, links: readonly CardLink
   const fit = fitIn();
   const { layout } = arrangeAll(shapesOf(modelOf(run), fit), ROOM);
   const [scene, log] = sceneOf(run, { slowSegment: 'vote' });
-  const router = new Router(layout, { sources: [], sentinels: [], occupied: [] });
+  const router = new Router(layout, { sources: [], outlets: [], occupied: [] });
   return { traffic: { ...scene, layout, router, links, fit, selected: [], isMain: true }, log };
 }
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { overlaps, type Box } from '../../../../../../src/page/charts/cards/Box.ts';
-import type { Room } from '../../../../../../src/page/charts/cards/layoutCards.ts';
+import type { Room } from '../../../../../../src/page/charts/lanes/layoutLanes.ts';
 import { Router } from '../../../../../../src/page/charts/cards/Router.ts';
 import { refreshPalette } from '../../../../../../src/page/ui/palette.ts';
 import {
@@ -43,8 +43,7 @@ function labelsIn(run: ObservedRun, room: Room, language: string) {
   const fit = fitIn(language);
   const model = modelOf(run);
   const { layout } = arrangeAll(shapesOf(model, fit, { canAdd: true }), room);
-  const sentinels = model.bands.flatMap((band) => band.sentinels);
-  const router = new Router(layout, { sources: [], sentinels, occupied: [] });
+  const router = new Router(layout, { sources: [], outlets: [], occupied: [] });
   const [scene] = sceneOf(run, { slowSegment: 'elect' });
   const traffic = { ...scene, layout, router, links: model.links, fit, selected: [], isMain: true };
   const messages = messagesOf(traffic).filter(({ isOfSentinels }) => isOfSentinels);
