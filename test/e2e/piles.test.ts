@@ -109,7 +109,5 @@ test('a paused replica keeps its growing figure', async ({ page }) => {
   await ui.openPage(page, linkTo({ scenario: 'three', inputs }, 10));
 
   await expect(pileOf(page, 'A/1')).toContainText(/2\d\d writes behind · Lag (4\.9\d|5)\ss/);
-  const plot = ui.cardOf(page, 'A/1').locator('[data-part]');
-  await plot.hover();
-  await expect(plot).toHaveAttribute('title', /scale of 0 to 5\ss/);
+  await expect(ui.cardOf(page, 'A/1').locator('[data-bar="hollow"]')).toHaveAttribute('d', /^M/);
 });
