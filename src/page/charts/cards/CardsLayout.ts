@@ -127,6 +127,8 @@ export interface CardsLayout extends PictureArea {
   readonly isDense: boolean;
   /** Whether the lanes stand in several blocks, to which the clients have no lines. */
   readonly hasBlocks: boolean;
+  /** Whether the cards have no lines below their headers. */
+  readonly isThin: boolean;
   /** How far from the cards a link runs when it goes around them. */
   readonly channel: { readonly x: number; readonly y: number };
 }

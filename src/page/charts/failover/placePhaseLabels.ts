@@ -1,4 +1,5 @@
 /** Chooses the text inside the bars of the phase row, above them, and after the last one. */
+import { sum } from 'd3-array';
 import { textEm } from '../../../model/base/textEm.ts';
 
 export interface PhaseBox {
@@ -150,10 +151,6 @@ function spread(
       shifts.map(() => Math.max(0, Math.min(widthEm - sum(widths), mean(shifts)))),
     )
     .map((shift, at) => shift + (offsets[at] ?? 0));
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((all, one) => all + one, 0);
 }
 
 /** Returns the room that is left in a bar after a label of this detail. */

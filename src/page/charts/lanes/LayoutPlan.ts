@@ -38,7 +38,3 @@ export function shareWithin(room: number, lengthOf: (share: number) => number): 
   if (least > room) return null;
   return clamp((room - least) / Math.max(lengthOf(1) - least, Number.EPSILON), 0, 1);
 }
-
-export function sumOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, one) => sum + one, 0);
-}

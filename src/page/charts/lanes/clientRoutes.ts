@@ -54,7 +54,7 @@ export function clientRoutes(line: ClientWay, layout: CardsLayout): readonly Rou
   if (before.length === 0) return [straightAt(centreOf(card).y + offset)];
   // The lowest line turns last and runs closest to the cards, so that no lines cross.
   const rank = Math.max(0, tracks - 1 - track);
-  const isThin = layout.channel.y < 0.2;
+  const { isThin } = layout;
   const clearance = isThin ? layout.channel.y : (tracks > 1 ? 0.32 : 0.5) + 0.2 * rank;
   const first = way > 0 ? Math.min(...before.map(({ x }) => x)) : Math.max(...before.map(rightOf));
   const inset = (steps: number): number => way * layout.channel.x * (0.8 + 0.3 * steps);

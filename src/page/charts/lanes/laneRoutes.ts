@@ -43,12 +43,12 @@ function beneath(
   a: Box,
   b: Box,
   between: readonly Box[],
-  { channel }: CardsLayout,
+  { channel, isThin }: CardsLayout,
 ): readonly Route[] {
   const { from, to, way } = facing(a, b);
   const columns = new Set(between.map(({ x }) => x)).size;
   const last = way > 0 ? Math.max(...between.map(rightOf)) : Math.min(...between.map(({ x }) => x));
-  const drop = channel.y < 0.2 ? channel.y : Math.min(1.1, 0.45 + (columns - 1) * TRACK);
+  const drop = isThin ? channel.y : Math.min(1.1, 0.45 + (columns - 1) * TRACK);
   const exitY = centreOf(a).y + a.height * 0.3;
   const exitX = from + way * channel.x * (0.75 - 0.15 * Math.min(3, columns));
   const riseX = last + way * Math.min(0.6, Math.abs(to - last) / 3);

@@ -1,8 +1,9 @@
 /** Chooses the level of detail, the arrangement and the font size at which the picture shows the most. */
+import { sum } from 'd3-array';
 import { clamp } from '../cards/Box.ts';
 import type { CardsLayout, CardsShape, PictureArea } from '../cards/CardsLayout.ts';
 import { placePlan } from './placePlan.ts';
-import { sumOf, type LayoutPlan } from './LayoutPlan.ts';
+import type { LayoutPlan } from './LayoutPlan.ts';
 import { seatNodes, type Seating } from './seatNodes.ts';
 
 export interface Room {
@@ -74,7 +75,7 @@ function seatingsOf(shape: CardsShape): readonly Seating[] {
 }
 
 function rowsOf({ lanes }: Seating): number {
-  return sumOf(lanes.map(({ rows }) => rows));
+  return sum(lanes.map(({ rows }) => rows));
 }
 
 /** Lists the levels of detail, best first. */

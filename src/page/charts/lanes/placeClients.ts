@@ -1,4 +1,5 @@
 /** Places the parts around the lanes: the bar, the clients, the note and the Add menu. */
+import { sum } from 'd3-array';
 import { bottomOf, clamp, rightOf, type Box } from '../cards/Box.ts';
 import {
   BAR_HEIGHTS,
@@ -7,7 +8,7 @@ import {
   type PlacedClient,
 } from '../cards/CardsLayout.ts';
 import { drawsMap, edgeOf } from './clientEdges.ts';
-import { lengthAt, shareWithin, sumOf, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
+import { lengthAt, shareWithin, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
 import { STEM_WIDTH, type HorizontalExtent, type Widths } from './planWidths.ts';
 
 export const ADD_MENU_WIDTH = 4.4;
@@ -125,7 +126,7 @@ function placeOverSides(
     const own = block?.bands.filter((_, at) => plan.shape.bands[at]?.side === side) ?? [];
     const extent = {
       x: (own[0]?.x ?? 0) + GAP,
-      width: sumOf(own.map((one) => one.width)) - 2 * GAP,
+      width: sum(own.map((one) => one.width)) - 2 * GAP,
     };
     const members = clients.filter((client) => client.side === side);
     return placeRow(plan, members, { ...row, ...extent });
@@ -204,7 +205,7 @@ function placeColumn(
   const clients = unordered.toSorted((a, b) => Number(a.kind === 'you') - Number(b.kind === 'you'));
   const heightsAt = (share: number): number[] =>
     clients.map(({ kind, hasMap }) => lengthAt(HEIGHTS[hasMap ? 'map' : kind], share));
-  const totalAt = (share: number): number => sumOf(heightsAt(share)) + (clients.length - 1) * GAP;
+  const totalAt = (share: number): number => sum(heightsAt(share)) + (clients.length - 1) * GAP;
   const share = shareWithin(room.height, totalAt);
   if (share === null) return null;
   const heights = heightsAt(share);

@@ -1,4 +1,5 @@
 /** Places the lanes with their cards, and the row of Sentinels below them. */
+import { sum } from 'd3-array';
 import { bottomOf, rightOf, type Box } from '../cards/Box.ts';
 import {
   LINE_HEIGHT,
@@ -7,7 +8,7 @@ import {
   type PlacedCard,
   type PlacedLane,
 } from '../cards/CardsLayout.ts';
-import { lengthAt, sumOf, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
+import { lengthAt, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
 import type { Block, HorizontalExtent, Widths } from './planWidths.ts';
 import type { Seat, SeatedLane } from './seatNodes.ts';
 
@@ -58,7 +59,7 @@ function lanesOfBlock(
 /** The height of the highest block. */
 export function lanesHeightOf(plan: LayoutPlan, share: number): number {
   const heightOf = (block: number): number =>
-    sumOf(
+    sum(
       lanesOfBlock(plan, block).map(({ shard, rows }, at) => {
         const { above, card, below, between } = heightsOf(plan, shard, share);
         return rows * (above + card + below) + (at > 0 ? between : 0);

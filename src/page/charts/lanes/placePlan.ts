@@ -1,7 +1,6 @@
 /** Turns a plan into a layout, if the plan fits its area. */
 import { bottomOf, boxAround, centreOf, rightOf, type Box } from '../cards/Box.ts';
 import type { CardsLayout, Gap, PlacedBand, PlacedLane } from '../cards/CardsLayout.ts';
-import { edgeOf } from './clientEdges.ts';
 import { PADDING, placeAbove, placeBeside, withStems } from './placeClients.ts';
 import { lanesHeightOf, placeLanes } from './placeLanes.ts';
 import { placeSentinels, sentinelsHeightOf } from './placeSentinels.ts';
@@ -48,6 +47,7 @@ export function placePlan(plan: LayoutPlan, canScroll = false): CardsLayout | nu
   const whole = { x: widths.margin, width: area.width - 2 * widths.margin };
   const lanesBox = { ...whole, y: y + headingHeight, height: lanesBottom - y - headingHeight };
   const rows = { y, height: bottom - y };
+  const isThin = plan.lines === 0;
   return {
     ...area,
     ...above,
@@ -61,16 +61,16 @@ export function placePlan(plan: LayoutPlan, canScroll = false): CardsLayout | nu
     ...(shape.hasLoadLegend && {
       loadLegend: { ...whole, y: height - LEGEND_HEIGHT - 0.1, height: LEGEND_HEIGHT },
     }),
-    isDense: plan.lines === 0 && cards.length > 9,
+    isThin,
+    isDense: isThin && cards.length > 9,
     hasBlocks: plan.blocks > 1,
-    channel: { x: Math.min(0.8, plan.spaceMin / 3), y: plan.lines === 0 ? 0.17 : 0.3 },
+    channel: { x: Math.min(0.8, plan.spaceMin / 3), y: isThin ? 0.17 : 0.3 },
   };
 }
 
-function hasBypass(plan: LayoutPlan): boolean {
-  const { bands, clients } = plan.shape;
+function hasBypass({ shape: { bands, clients } }: LayoutPlan): boolean {
   const hasGap = bands.some(({ side }) => side > 0);
-  return hasGap && clients.some((client) => client.side < 0 && edgeOf(plan, client) === 'left');
+  return hasGap && clients.some(({ side }) => side < 0);
 }
 
 function headingHeightOf({ shape }: LayoutPlan, { blocks: [block] }: Widths): number {

@@ -1,8 +1,9 @@
 /** Divides the picture's width between the clients, the bands that lead to the lanes, and the cards. */
+import { sum } from 'd3-array';
 import { clamp } from '../cards/Box.ts';
 import type { ClientShape } from '../cards/CardsLayout.ts';
 import { edgeOf, stemOwnerAt } from './clientEdges.ts';
-import { lengthAt, shareWithin, sumOf, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
+import { lengthAt, shareWithin, type LayoutPlan, type Stretch } from './LayoutPlan.ts';
 
 export interface HorizontalExtent {
   readonly x: number;
@@ -118,7 +119,7 @@ function sizesOf(plan: LayoutPlan, share: number): Sizes {
 function roomyCardWidth({ shape, lines, seating }: LayoutPlan): number {
   if (shape.isWide) return 32;
   if (lines === 0) return shape.hasLoadLegend ? 15 : 10.7;
-  const columns = sumOf(seating.columns);
+  const columns = sum(seating.columns);
   if (lines > 1 || columns === 1) return 20;
   return columns > 2 && shape.bands.length > 1 ? 12 : 16;
 }

@@ -205,7 +205,7 @@ export interface InstanceModel {
   readonly phrases: readonly Phrase[];
 }
 
-/** What a lesson step's parts mean for the layout. */
+/** The layout options that follow from the parts that a lesson step shows. */
 export interface Staging {
   readonly hasBar: boolean;
   /** Whether the learner's client, with its commands, takes the place of the clients. */

@@ -23,7 +23,7 @@ const RUNS = 50;
 const STATES = 6;
 const STEP_MS = 1_300;
 
-/** What may move a node: the places, the sides of the clients, and the shard of each node. */
+/** A node's position depends on the places, the clients' sides and each node's shard. */
 function arrangementOf({ bands, places, instances, cards, load, bar }: CardsModel): string {
   const hasHoles = bar.kind === 'slots' && bar.segments.some(({ owner }) => owner < 0);
   return JSON.stringify([
