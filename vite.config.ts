@@ -76,7 +76,7 @@ export default defineConfig({
     },
   },
   build: {
-    target: 'es2023',
+    target: 'es2025',
     reportCompressedSize: false,
     // Suppresses the size warning for users who only want to start the app.
     // test/e2e/firstLoad.test.ts enforces the sizes.

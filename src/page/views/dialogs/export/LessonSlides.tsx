@@ -16,7 +16,7 @@ import { useSlides } from './useSlides.ts';
 
 /**
  * While slides are shown, printing the page prints only them, each on a page of its own size.
- * Safari before 18.2 ignores that size, so a slide also fits the width of ordinary paper.
+ * A slide also fits the width of ordinary paper, which the user can choose instead.
  */
 const PRINT_RULES = `@page { size: 1280px 720px; margin: 0 }
 @media print {
