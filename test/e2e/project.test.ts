@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
-import { strToU8, zipSync } from 'fflate';
+import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
+import { toByteArray } from '../../src/model/base/utf8.ts';
 import { tarOf } from '../support/tarOf.ts';
 import { writeClusterNodes } from '../../tools/measure/measurePaste.ts';
 import { test } from './fixtures.ts';
@@ -9,6 +10,7 @@ import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
 const COMPOSE = 'services:\n  cache:\n    image: bitnami/redis:7.2\n    env_file: .env\n';
+const PLAIN_COMPOSE = 'services:\n  cache:\n    image: redis:7\n';
 
 test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
 
@@ -18,6 +20,14 @@ async function dropPath(page: Page, path: string, at = { x: 300, y: 300 }): Prom
   const data = { items: [], files: [path], dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await session.send('Input.dispatchDragEvent', { type, ...at, data });
+}
+
+/** Writes each character of a name as one byte, and does not state an encoding, as Windows does. */
+async function writeZip(path: string, files: Readonly<Record<string, string>>): Promise<void> {
+  const options = { level: 0, useUnicodeFileNames: false, encodeText: toByteArray };
+  const writer = new ZipWriter(new Uint8ArrayWriter(), options);
+  for (const [name, text] of Object.entries(files)) await writer.add(name, new TextReader(text));
+  writeFileSync(path, await writer.close());
 }
 
 test('a dropped project goes where git clone would put it, and follows Undo, a reload and Test', async ({
@@ -83,13 +93,13 @@ test('a folder with too many files is refused, unless they are source code', asy
 test('outside a lab, an archive opens in Test despite its Makefile and its sources', async ({
   page,
 }, info) => {
-  const sources = Array.from({ length: 1_200 }, (_, at) => [`shop/${at}.java`, strToU8('a')]);
+  const sources = Array.from({ length: 1_200 }, (_, at) => [`shop/${at}.java`, 'a']);
   const files = {
-    'shop/compose.yaml': strToU8('services:\n  cache:\n    image: redis:7\n'),
-    'shop/Makefile': strToU8('all:\n\techo hi\n'),
+    'shop/compose.yaml': PLAIN_COMPOSE,
+    'shop/Makefile': 'all:\n\techo hi\n',
   };
   const archive = info.outputPath('download.zip');
-  writeFileSync(archive, zipSync({ ...files, ...Object.fromEntries(sources) }));
+  await writeZip(archive, { ...files, ...Object.fromEntries(sources) });
   await page.goto('./');
   await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(0);
 
@@ -97,6 +107,34 @@ test('outside a lab, an archive opens in Test despite its Makefile and its sourc
   await dropPath(page, archive, { x: 60, y: 20 });
 
   await expect(ui.buttonOf(page, /^shop · /)).toBeVisible();
+});
+
+test.describe('in a Russian browser', () => {
+  test.use({ locale: 'ru-RU' });
+
+  test('the user chooses the encoding of names that are not UTF-8, or cancels', async ({
+    page,
+  }, info) => {
+    const archive = info.outputPath('download.zip');
+    await writeZip(archive, { '\xC5\xE4\xD6\xC3/compose.yaml': PLAIN_COMPOSE });
+    await page.goto('./#test');
+    const testPage = ui.dialogOf(page);
+    await expect(testPage).toBeVisible();
+    const dialog = page.getByRole('dialog', { name: t('archive.title') });
+    const encoding = dialog.getByRole('combobox');
+
+    await dropPath(page, archive);
+    await expect(encoding).toHaveValue('ibm866');
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await expect(testPage).toBeVisible();
+
+    await dropPath(page, archive);
+    await encoding.selectOption({ label: t('archive.gbk') });
+    await expect(dialog.getByRole('status')).toHaveText('配置');
+    await ui.press(page, t('archive.open'));
+    await expect(ui.buttonOf(page, /^配置 · /)).toBeVisible();
+  });
 });
 
 test('a key that is pressed in an empty lab does not lock the terminal', async ({ page }) => {

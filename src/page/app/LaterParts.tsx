@@ -1,4 +1,6 @@
 import type { ComponentType } from 'react';
+import { useStore } from 'zustand';
+import { encodingQuestionStore } from '../files/project/encodingQuestion.ts';
 import { useLayout, type DialogName } from '../store/layout.ts';
 import { useProposal } from '../store/partitionProposal.ts';
 import { useRun } from '../store/run.ts';
@@ -69,6 +71,12 @@ const PartitionProposal = lazyComponent(
     return useProposal() !== null;
   },
 );
+const EncodingDialog = lazyComponent(
+  () => import('../views/dialogs/archive/EncodingDialog.tsx').then((part) => part.EncodingDialog),
+  function useIsNeeded() {
+    return useStore(encodingQuestionStore) !== null;
+  },
+);
 const Notices = lazyComponent(() => import('./notices/Notices.tsx').then((part) => part.Notices));
 
 /** Creates a dialog that is fetched when it opens, unless it has been prefetched by then. */
@@ -105,6 +113,9 @@ export function LaterParts() {
       </OverlayBoundary>
       <OverlayBoundary>
         <PartitionProposal />
+      </OverlayBoundary>
+      <OverlayBoundary>
+        <EncodingDialog />
       </OverlayBoundary>
       <OverlayBoundary>
         <Notices />

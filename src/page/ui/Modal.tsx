@@ -33,6 +33,7 @@ export function Modal({
           className={styles.modal}
           style={{ width }}
           ref={content}
+          data-above-sheet
           onEscapeKeyDown={(event) => {
             if ((event.target as Element).matches('[data-keeps-escape]')) event.preventDefault();
           }}

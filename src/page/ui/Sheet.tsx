@@ -43,7 +43,7 @@ export function Sheet({ label, className, isLarge, onClose, children }: SheetPro
   );
 }
 
-/** Keeps a page open while the user works with the top bar, a menu or a notice. */
+/** Keeps a page open while the user works with the top bar, a menu, a modal dialog or a notice. */
 export function ignoreTopBar(event: Event): void {
   const kept = '[data-above-sheet], [aria-haspopup="menu"], [role="menu"], [data-sonner-toast]';
   if (event.target instanceof Element && event.target.closest(kept)) event.preventDefault();

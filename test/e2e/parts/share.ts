@@ -1,7 +1,7 @@
 /** *Share*, with its links, files, videos and slides. */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { unzipSync } from 'fflate';
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { t } from '../strings.ts';
 import {
@@ -60,8 +60,12 @@ export async function saveAs(page: Page, format: string): Promise<string> {
 }
 
 export async function saveSlides(page: Page, format: 'SVG' | 'PNG'): Promise<Buffer[]> {
-  const files = unzipSync(readFileSync(await saveAs(page, format)));
-  return Object.values(files).map((bytes) => Buffer.from(bytes));
+  const archive = new Uint8Array(readFileSync(await saveAs(page, format)));
+  const entries = await new ZipReader(new Uint8ArrayReader(archive)).getEntries();
+  const files = entries.filter((entry) => !entry.directory);
+  return Array.fromAsync(files, async (file) =>
+    Buffer.from(await file.getData(new Uint8ArrayWriter())),
+  );
 }
 
 /** Returns the length that the dialog states for the video, in seconds. */

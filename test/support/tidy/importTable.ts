@@ -12,7 +12,7 @@ type FolderRule = {
 };
 
 const NODE = 'node:*';
-const ARCHIVES = ['@zip.js/zip.js', 'tar-stream', 'streamx', 'pako', 'jschardet'];
+const ARCHIVES = ['@zip.js/zip.js', 'tar-stream', 'streamx', 'pako'];
 const CODEMIRROR = 'autocomplete commands lang-javascript language lint state view'.split(' ');
 const QUICKJS = '@jitl/quickjs-wasmfile-release-sync';
 
@@ -110,7 +110,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   },
   files: {
     folders: ['base', 'protocol', 'formats', 'twin', 'lessons', 'store', 'i18n'],
-    packages: ['zustand', 'mediabunny', 'gifenc', 'fflate', ...ARCHIVES],
+    packages: ['zustand', 'mediabunny', 'gifenc', ...ARCHIVES],
   },
   charts: {
     folders: ['base'],

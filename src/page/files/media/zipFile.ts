@@ -1,8 +1,8 @@
-import { zipSync } from 'fflate';
+import { BlobReader, BlobWriter, ZipWriter } from '@zip.js/zip.js/lib/zip-core-custom.js';
 
 /** @param files the contents, by their names */
 export async function zipFile(files: ReadonlyMap<string, Blob>): Promise<Blob> {
-  const entries: Record<string, Uint8Array> = {};
-  for (const [name, file] of files) entries[name] = new Uint8Array(await file.arrayBuffer());
-  return new Blob([zipSync(entries, { level: 1 })], { type: 'application/zip' });
+  const writer = new ZipWriter(new BlobWriter('application/zip'), { useWebWorkers: false });
+  for (const [name, file] of files) await writer.add(name, new BlobReader(file));
+  return writer.close();
 }

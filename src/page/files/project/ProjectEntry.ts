@@ -13,8 +13,8 @@ export interface ProjectEntry {
   readonly read: () => Promise<Blob>;
 }
 
-/** Each of these is also the end of a notice's key. */
-export type ProjectRefusal = 'tooLarge' | 'sourceTooLarge' | 'unreadable' | 'empty';
+/** Each of these except `cancelled` is also the end of a notice's key. */
+export type ProjectRefusal = 'tooLarge' | 'sourceTooLarge' | 'unreadable' | 'empty' | 'cancelled';
 
 export const ARCHIVE_SUFFIX = /\.(?:zip|tar|tar\.gz|tgz)$/i;
 

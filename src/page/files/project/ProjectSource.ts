@@ -37,7 +37,7 @@ export function sourceOfDrop(roots: readonly FileSystemEntry[]): ProjectSource {
   return { name: DEFAULT_NAME, list: (rules) => listDropped(roots, rules) };
 }
 
-async function listArchive(file: Blob): Promise<Listing> {
+async function listArchive(file: File): Promise<Listing> {
   const isZip = /^PK(?:\p{Cc}){2}$/u.test(await file.slice(0, 4).text());
   if (isZip) return (await import('./listZip.ts')).listZip(file);
   return (await import('./listTar.ts')).listTar(file);

@@ -13,7 +13,7 @@ import {
 } from './ProjectEntry.ts';
 
 /** Rejects if the archive is damaged. */
-export async function listTar(file: Blob): Promise<Listing> {
+export async function listTar(file: File): Promise<Listing> {
   const entries = new Map<string, ProjectEntry>();
   let count = 0;
   let keptBytes = 0;
@@ -35,6 +35,7 @@ export async function listTar(file: Blob): Promise<Listing> {
       });
   }
   if (count === 0) return fail('unreadable');
-  const decode = await chooseNameDecoder([...entries.keys()]);
+  const decode = await chooseNameDecoder(file.name, [...entries.keys()]);
+  if (decode === null) return fail('cancelled');
   return ok([...entries.values()].map((entry) => ({ ...entry, path: decode(entry.path) })));
 }

@@ -21,7 +21,7 @@ const UNIX = 3;
 const OPTIONS = { useWebWorkers: false, strictness: 'tolerant' } as const;
 
 /** Reads only the central directory, so the archive's size does not matter. Rejects if it is damaged. */
-export async function listZip(file: Blob): Promise<Listing> {
+export async function listZip(file: File): Promise<Listing> {
   const reader = new ZipReader(new BlobReader(file), OPTIONS);
   let count = 0;
   const onprogress = (_: number, total: number): void => void (count = total);
@@ -36,7 +36,8 @@ export async function listZip(file: Blob): Promise<Listing> {
     listed.push({ entry: toProjectEntry(entry, path), isUnicode });
   }
   const unmarked = listed.flatMap(({ entry, isUnicode }) => (isUnicode ? [] : entry.path));
-  const decode = await chooseNameDecoder(unmarked, isFromWindows);
+  const decode = await chooseNameDecoder(file.name, unmarked, isFromWindows);
+  if (decode === null) return fail('cancelled');
   // `git archive` records permissions only for the files that are executable.
   const hasModes = listed.some(({ entry }) => entry.isExecutable !== null);
   return ok(

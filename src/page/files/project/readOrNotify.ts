@@ -6,7 +6,7 @@ import { readSource, type ImportedProject } from './readProject.ts';
 
 const MIB = 2 ** 20;
 
-/** Reads a project for the lab or for Test. Returns null after a notice has said why it was refused. */
+/** Reads a project for the lab or for Test. Returns null if the user cancels, or after a notice of refusal. */
 export async function readOrNotify(
   source: ProjectSource,
   rules: ProjectRules,
@@ -18,6 +18,7 @@ export async function readOrNotify(
     endNotice('file');
     return project.value;
   }
+  if (project.error === 'cancelled') return null;
   notify(`fileProject_${project.error}`, 'bad', {
     files: rules.filesMax,
     mb: rules.bytesMax / MIB,

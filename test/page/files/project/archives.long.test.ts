@@ -3,7 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { encodingQuestionStore } from '../../../../src/page/files/project/encodingQuestion.ts';
+import {
+  suggestEncoding,
+  type NameEncoding,
+} from '../../../../src/page/files/project/nameEncodings.ts';
 import { LAB_RULES, TEST_RULES } from '../../../../src/page/files/project/ProjectRules.ts';
 import { sourceOfArchive } from '../../../../src/page/files/project/ProjectSource.ts';
 import { readSource } from '../../../../src/page/files/project/readProject.ts';
@@ -14,16 +19,16 @@ async function filesOf(program: string, script: string, name = 'out.zip'): Promi
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   execFileSync(program, ['-c', script], { cwd, stdio: 'pipe' });
   const source = sourceOfArchive(new File([readFileSync(join(cwd, name))], name));
-  const [lab, tested] = await Promise.all(
-    [LAB_RULES, TEST_RULES].map(async (rules) => {
-      const read = await readSource(source, rules);
-      return read.ok
-        ? Object.fromEntries(read.value.files.map((one) => [one.path, one.text]))
-        : read;
-    }),
-  );
+  const [lab, tested] = await Array.fromAsync([LAB_RULES, TEST_RULES], async (rules) => {
+    const read = await readSource(source, rules);
+    return read.ok ? Object.fromEntries(read.value.files.map((one) => [one.path, one.text])) : read;
+  });
   expect(tested).toEqual(lab);
   return lab;
+}
+
+function answerWith(encoding: NameEncoding | null): void {
+  onTestFinished(encodingQuestionStore.subscribe((question) => question?.answer(encoding)));
 }
 
 const FILES = 'mkdir -p demo/配置; echo a > demo/compose.yml; echo b > demo/配置/café.conf';
@@ -39,16 +44,22 @@ test.each(['zip -r out.zip demo', 'zip -r -fz out.zip demo', 'zip -r - demo | ca
 test.each([
   ['the V7 format', 'tar -czf out.tgz --format=v7 demo'],
   [
-    'names in GBK',
-    `mv demo/配置/c* demo/配置/$(echo café.conf | iconv -t gbk); mv demo/配置 demo/$(echo 配置 | iconv -t gbk); tar -czf out.tgz demo`,
-  ],
-  [
     'decomposed names',
     String.raw`mv demo/配置/c* demo/配置/$(printf 'cafe\314\201.conf'); tar -czf out.tgz demo`,
   ],
   ['64 MiB of padding', '(tar -cf - demo; head -c 64M /dev/zero) | gzip -1 > out.tgz'],
 ])('a tar archive with %s is read', async (_, command) => {
   expect(await filesOf('sh', `${FILES}; ${command}`, 'out.tgz')).toEqual(READ);
+});
+
+test.each([
+  ['gbk', READ],
+  [null, { ok: false, error: 'cancelled' }],
+] as const)('a tar archive with names in GBK follows the answer %s', async (encoding, expected) => {
+  const script = `${FILES}; mv demo/配置/c* demo/配置/$(echo café.conf | iconv -t gbk); mv demo/配置 demo/$(echo 配置 | iconv -t gbk); tar -czf out.tgz demo`;
+  answerWith(encoding);
+
+  expect(await filesOf('sh', script, 'out.tgz')).toEqual(expected);
 });
 
 test.each(['gnu', 'pax'])('a hard link in the %s format is an ordinary file', async (format) => {
@@ -92,28 +103,22 @@ with zipfile.ZipFile('out.zip', 'w') as z:
   expect(await filesOf('python3', script)).toEqual(READ);
 });
 
-test.each<[string, string[], string?]>([
-  ['gbk', ['目录']],
-  ['gbk', ['redis-sentinel-demo-哨兵']],
-  ['gbk', ['目录', '配置文件', '哨兵1']],
-  ['gbk', ['設定', '集群']],
-  ['cp850', ['Übung1']],
-  ['cp850', ['génération']],
-  ['cp437', ['Größe', 'données']],
-  ['shift_jis', ['設定', 'テスト']],
-  ['shift_jis', ['redisテスト']],
-  ['shift_jis', ['クラスターバックアップスクリプト']],
-  ['big5', ['新增資料夾', '設定檔']],
-  ['big5', ['說明'], 'zh-TW'],
-  ['cp949', ['새 폴더', '테스트']],
-  ['cp949', ['설정'], 'ko-KR'],
-  ['cp866', ['Настройки']],
-  ['utf-8', ['配置', 'Übung']],
-])('unmarked names in %s are decoded together: %s', async (encoding, folders, language = 'en') => {
-  const languages = vi.spyOn(navigator, 'languages', 'get').mockReturnValue([language]);
-  onTestFinished(() => languages.mockRestore());
-  // zipfile itself marks every name that is not ASCII as UTF-8.
-  const script = `
+test.each<[string, string[], string]>([
+  ['gbk', ['目录'], 'zh-CN'],
+  ['gbk', ['设定', '哨兵1'], 'en-US zh'],
+  ['big5', ['說明', '許可'], 'zh-TW zh'],
+  ['shift_jis', ['設定', 'ソース'], 'ja'],
+  ['cp949', ['새 폴더', '테스트'], 'ko-KR'],
+  ['cp866', ['Настройки'], 'uk'],
+  ['cp850', ['Übung1'], 'de'],
+  ['cp437', ['Größe', 'données'], 'en'],
+  ['utf-8', ['配置', 'Übung'], 'ru'],
+])(
+  'unmarked names in %s are read: %s, for the languages %s',
+  async (encoding, folders, languages) => {
+    answerWith(suggestEncoding(languages.split(' ')));
+    // zipfile itself marks every name that is not ASCII as UTF-8.
+    const script = `
 import zipfile
 class Unmarked(zipfile.ZipInfo):
     def _encodeFilenameFlags(self): return self.filename.encode('${encoding}'), self.flag_bits
@@ -123,7 +128,8 @@ with zipfile.ZipFile('out.zip', 'w') as z:
         info.create_system = 0
         z.writestr(info, 'a')`;
 
-  expect(await filesOf('python3', script)).toEqual(
-    Object.fromEntries(folders.map((folder) => [`${folder}/a.conf`, 'a'])),
-  );
-});
+    expect(await filesOf('python3', script)).toEqual(
+      Object.fromEntries(folders.map((folder) => [`${folder}/a.conf`, 'a'])),
+    );
+  },
+);
