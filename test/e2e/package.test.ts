@@ -294,6 +294,13 @@ test('its example for JUnit passes, and the faulty one fails', async () => {
   expect(bad).toMatch(/sent the same INCRBY "balance" on another connection[^]*\/#s2/);
 });
 
+test('only the library and the built page are exported', async () => {
+  const text = `for (const path of ['dist/index.html', 'bin/run.mjs'])
+    try { console.log(require.resolve('slotscope/' + path)); } catch ({ code }) { console.log(code); }`;
+
+  expect(await script('exports.cjs', text)).toMatch(/index\.html\nERR_PACKAGE_PATH_NOT_EXPORTED/);
+});
+
 test('files start in a separate process, and only files load the readers', async () => {
   const text = `const { startFromFiles, startServer } = require('slotscope');
     const hasReaders = () => Object.keys(require.cache).some((file) =>
