@@ -69,7 +69,7 @@ describe('tidy', () => {
   });
 
   test('there are no import cycles', () => {
-    expect(circlesIn(product)).toEqual([]);
+    expect(circlesIn(sources.filter(({ path }) => /^(?:src|tools)\//.test(path)))).toEqual([]);
   });
 
   test('each exported type name has one meaning', () => {

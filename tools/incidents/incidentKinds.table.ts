@@ -3,7 +3,7 @@ import type { NodeInfo } from '../../src/node/bridge/library/slotscope.d.ts';
 import { MODES, type Mode } from '../../src/model/protocol/deployment.ts';
 import type { ServerName } from '../../src/model/protocol/servers/serverNames.ts';
 import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
-import { runCommand } from './evidence.ts';
+import { runCommand } from './terminalOutput.ts';
 import { createCluster, meetAll } from './operatorSteps.ts';
 import type { SceneAddress, Scene, SceneSetup } from './Scene.ts';
 

@@ -1,10 +1,11 @@
 /** The property that more true evidence never makes an answer false, or its advice impossible. */
 import { chance, pick, randomSourceOf } from '../simulation/RandomSource.ts';
 import { checkText } from './Answer.ts';
-import { drawEvidence, listForms, runCommand } from './evidence.ts';
+import { drawEvidence, listForms } from './evidence.ts';
 import { findFalseStatements } from './findFalseStatements.ts';
 import { drawIncident } from './Incident.ts';
 import { readAdvice } from './readAdvice.ts';
+import { runCommand } from './terminalOutput.ts';
 import { playOut } from './tryAdvice.ts';
 
 const ADDED_REPLIES = 3;

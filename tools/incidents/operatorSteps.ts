@@ -1,7 +1,7 @@
 /** The actions of an operator in an incident, which are read-only commands and repair steps. */
 import { splitWords } from '../../src/model/base/splitWords.ts';
 import type { NodeInfo } from '../../src/node/bridge/library/slotscope.d.ts';
-import { runCommand } from './evidence.ts';
+import { runCommand } from './terminalOutput.ts';
 import { isError, type SceneAddress, type Scene } from './Scene.ts';
 
 /** Returns what the terminal shows. It gets the text that the operator has seen so far. */

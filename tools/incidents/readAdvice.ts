@@ -3,7 +3,7 @@ import { splitWords } from '../../src/model/base/splitWords.ts';
 import type { NodeInfo } from '../../src/node/bridge/library/slotscope.d.ts';
 import { nodesIn, type Answer } from './Answer.ts';
 import { NAMES, type AnswerClaim } from './AnswerClaim.ts';
-import { readLog, runCommand } from './evidence.ts';
+import { readLog, runCommand } from './terminalOutput.ts';
 import type { Incident } from './Incident.ts';
 import * as operator from './operatorSteps.ts';
 import {
