@@ -36,7 +36,8 @@ export interface Attempt {
   readonly watch: keyof typeof WATCH_US;
 }
 
-export type Trial = Attempt & TrialResult;
+/** An attempt with the result of its run. */
+export type FinishedAttempt = Attempt & TrialResult;
 
 /** What the faults depend on, apart from the program's steps. */
 export interface SearchTarget {

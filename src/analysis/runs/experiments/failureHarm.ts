@@ -28,7 +28,7 @@ export function worstHarmOf(cost: FailureCost): FailureHarm | null {
 }
 
 /** Sorts the worse cost first. A failure without a result or a harm comes last. */
-export function compareHarms(a: FailureCost | null, b: FailureCost | null): number {
+export function compareWorstFirst(a: FailureCost | null, b: FailureCost | null): number {
   const rankOf = (cost: FailureCost | null): number => {
     const harm = cost && worstHarmOf(cost);
     return harm === null ? HARMS.length : HARMS.indexOf(harm);

@@ -22,15 +22,15 @@ export function* testLoadRemedies(
   { problem, setup, proposals, keys, hasMoreKeys }: LoadTestPlan,
   present: Sandbox | null,
 ): Computation<readonly LoadRemedy[]> {
-  function* runTrial(changed: RunSetup): Computation<LoadTrial> {
+  function* measureLoad(changed: RunSetup): Computation<LoadTrial> {
     const sandbox = present?.fork() ?? (yield* startDeployment(engine, changed, keys));
     return yield* runLoadTrial(sandbox, changed.workload);
   }
-  const control = yield* runTrial(setup);
+  const control = yield* measureLoad(setup);
   const remedies: LoadRemedy[] = [];
   for (const { kind, inputs, setup: changed } of proposals) {
     const effect = reproduces(problem, control)
-      ? judgeLoadTrial(problem, control, yield* runTrial(changed))
+      ? judgeLoadTrial(problem, control, yield* measureLoad(changed))
       : null;
     remedies.push({ kind, inputs, effect: effect?.kind === 'fits' && hasMoreKeys ? null : effect });
   }

@@ -30,11 +30,11 @@ const FILLING_S_MAX = 300;
 const FILLING_REQUESTS_MAX = 600_000;
 const FILLING_STEP_US = 10 * SECOND_US;
 
-/** It can be paired with several changed runs, and then simulates its own run only as often as needed. */
+/** Simulates one run of a comparison. It caches the run's end, so that several comparisons can share it. */
 export class Repeater {
   readonly run: PairedRun;
   readonly #host: RunHost;
-  /** By the run's origin, which can depend on the other run of a pair. */
+  /** Cached by `originUs`, which can depend on the other run of a pair. */
   readonly #ended = new Map<number, Promise<EndedRun>>();
   #isOpen = false;
 
@@ -46,7 +46,11 @@ export class Repeater {
     this.#host = host;
   }
 
-  /** How long after its origin the run becomes stable, or reaches its time limit. */
+  /**
+   * Returns the time from `originUs` until the deployment is stable or the run reaches its time limit.
+   *
+   * @param originUs the time at which two compared runs are aligned, usually that of the first fault
+   */
   async lengthUs(originUs: number): Promise<number> {
     return Math.max(0, (await this.#end(originUs)).endUs - originUs);
   }

@@ -31,7 +31,7 @@ import { testTwin } from './testTwin.ts';
 import { TwinCheck, type Editing } from './TwinCheck.ts';
 import type { DeploymentSite, FindingSite, TwinFinding } from './TwinFinding.ts';
 import type { AcceptedFiles } from './withAcceptedImages.ts';
-import { withNodeLines } from './withNodeLines.ts';
+import { citeFailedNodes } from './citeFailedNodes.ts';
 import { folderOf, baseName, pathInside } from '../../../model/base/paths.ts';
 
 export interface CheckSettings extends UpgradeCheckOptions {
@@ -102,7 +102,7 @@ export async function checkDeployment(
   const simulated = isTestable ? await simulate(open, site, editing, settings) : UNTESTED;
   const { upgrade = null, findings: ofUpgrade = [] } =
     (isTestable ? checkUpgrade(open, site, deployed, settings) : null) ?? {};
-  const locate = (one: TwinFinding) => (deployed ? one : withNodeLines(one, open.twin, sources));
+  const locate = (one: TwinFinding) => (deployed ? one : citeFailedNodes(one, open.twin, sources));
   const findings = [
     ...stated,
     ...guessedCounts(open, site, sources.servers.size === 0 ? surveyOf(gathered) : null),

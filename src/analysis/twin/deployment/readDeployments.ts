@@ -22,7 +22,7 @@ import { guardPlan, type GuardedPlan } from './assemble/unreadImages.ts';
 import { isCompose } from './compose/ComposeFile.ts';
 import { composeStacks } from './compose/composeStacks.ts';
 import { withUnusedDockerfiles } from './compose/imageBeside.ts';
-import { joinProjects } from './compose/joinProjects.ts';
+import { colocateProjects } from './compose/colocateProjects.ts';
 import { readCompose } from './compose/readCompose.ts';
 import { linesIn } from './container/serverLines.ts';
 import { templateFacts, templatesIn } from './helmTemplates.ts';
@@ -251,7 +251,7 @@ function resolve(
   ];
   const projects = composeStacks(composed, isOrdered).map((stack) => readCompose(stack, project));
   return joinResolved([
-    joinProjects(joinResolved(projects)),
+    colocateProjects(joinResolved(projects)),
     readManifests(resources, project, isOperatorResource),
     readProducts(releases, resources, project),
   ]);

@@ -1,5 +1,5 @@
 /** Formats the result of a search as text or JSON. */
-import type { Trial } from '../../../analysis/runs/breaking/Attempt.ts';
+import type { FinishedAttempt } from '../../../analysis/runs/breaking/Attempt.ts';
 import {
   findResender,
   listUnapplied,
@@ -30,7 +30,7 @@ import { nameDeployment, summarizeDeployment } from './searchedDeployment.ts';
 
 export interface TrialFinding {
   /** The run that decides the result. */
-  readonly trial: Trial | undefined;
+  readonly trial: FinishedAttempt | undefined;
   readonly result: TrialOutcome;
   readonly link: string | null;
 }
@@ -76,7 +76,11 @@ export function searchText(t: T, report: SearchReport): string {
   ].join('\n\n');
 }
 
-function evidenceTable(t: T, search: ViolationSearch, trial: Trial | undefined): readonly string[] {
+function evidenceTable(
+  t: T,
+  search: ViolationSearch,
+  trial: FinishedAttempt | undefined,
+): readonly string[] {
   const rows = listEvidence(t, search, trial).map((row) =>
     COLUMNS.map((name) =>
       name === 'time' ? Number(row.time).toFixed(3) : String(row[name] ?? ''),
@@ -115,14 +119,22 @@ export function searchJson(t: T, report: SearchReport): string {
   return escapeHidden(JSON.stringify(json, null, 2));
 }
 
-function violationJson(t: T, search: ViolationSearch, trial: Trial | undefined): object | null {
+function violationJson(
+  t: T,
+  search: ViolationSearch,
+  trial: FinishedAttempt | undefined,
+): object | null {
   const [violation] = trial?.application.violations ?? [];
   if (violation === undefined) return null;
   const { message, line } = violation;
   return { message, line, evidence: listEvidence(t, search, trial) };
 }
 
-function runsJson(t: T, { setup }: ViolationSearch, trials: readonly Trial[]): readonly object[] {
+function runsJson(
+  t: T,
+  { setup }: ViolationSearch,
+  trials: readonly FinishedAttempt[],
+): readonly object[] {
   return trials.map((one) => ({ faults: describeFaults(t, setup, one), result: one.outcome }));
 }
 
@@ -147,7 +159,7 @@ function listSentences(t: T, { search, trial, result }: SearchReport): readonly 
 function listEvidence(
   t: T,
   search: ViolationSearch,
-  trial: Trial | undefined,
+  trial: FinishedAttempt | undefined,
 ): readonly EvidenceRow[] {
   return (trial?.application.violations[0]?.requests ?? [])
     .flatMap((request) =>

@@ -65,9 +65,9 @@ export class Font {
   }
 }
 
-/** Returns the first index from `from` for which a test holds, or `to`. It must hold from there on. */
-export function firstIndex(from: number, to: number, holds: (index: number) => boolean): number {
+/** A binary search for the first index that passes a test, or `to`. All later indexes must pass it too. */
+export function bisectFirst(from: number, to: number, holds: (index: number) => boolean): number {
   if (from >= to) return to;
   const middle = (from + to) >> 1;
-  return holds(middle) ? firstIndex(from, middle, holds) : firstIndex(middle + 1, to, holds);
+  return holds(middle) ? bisectFirst(from, middle, holds) : bisectFirst(middle + 1, to, holds);
 }

@@ -1,7 +1,7 @@
 /** Converts what the browser draws inside a form field: its text, its tick or its slider. */
 import type { Clip } from './Clip.ts';
 import { fourOf, lengthOf, rounded } from './cssValues.ts';
-import { firstIndex, Font } from './Font.ts';
+import { bisectFirst, Font } from './Font.ts';
 import { short, tag } from '../../../model/base/svgMarkup.ts';
 import { paint } from './paint.ts';
 import { heightOf, inset, rectAt, shapeAsSvg, widthOf, type Edges } from './Edges.ts';
@@ -47,7 +47,7 @@ function valueOf(field: Field): string {
 function countFitting(characters: string[], font: Font, width: number): number {
   const isOutside = (at: number): boolean =>
     font.widthOf(characters.slice(0, at + 1).join('')) > width + 0.5;
-  return firstIndex(0, characters.length, isOutside);
+  return bisectFirst(0, characters.length, isOutside);
 }
 
 function visiblePart(

@@ -3,7 +3,7 @@
  * laid it out. Lines and characters that are clipped away are omitted.
  */
 import type { Clip } from './Clip.ts';
-import { firstIndex, Font } from './Font.ts';
+import { bisectFirst, Font } from './Font.ts';
 import { isTransparent } from './paint.ts';
 import { heightOf, inset, widthOf, type Edges } from './Edges.ts';
 
@@ -42,8 +42,8 @@ export function textAsSvg(
       return clip.apply(inkOf(box), font.write(text, box.left, box.top, widthOf(box)));
     }
     const dotsPx = isCut ? font.widthOf('…') : 0;
-    const first = firstIndex(from, to, (at) => boxOf(node, from, at + 1).right > left);
-    const last = firstIndex(first, to, (at) =>
+    const first = bisectFirst(from, to, (at) => boxOf(node, from, at + 1).right > left);
+    const last = bisectFirst(first, to, (at) =>
       isCut
         ? boxOf(node, from, at + 1).right > ellipsisAt - dotsPx
         : at > from && boxOf(node, from, at).right >= right,
@@ -72,7 +72,7 @@ function linesOf(node: Text, start: number, end: number, area: Edges): Line[] {
     if (boxes.length === 1) return [...lines, { box: first, from, to: end }];
     // All lines above the area are skipped in one step.
     const bottom = Math.max(first.bottom + first.height / 2, area.top);
-    const next = firstIndex(from + 1, end, (at) => boxOf(node, from, at + 1).bottom > bottom);
+    const next = bisectFirst(from + 1, end, (at) => boxOf(node, from, at + 1).bottom > bottom);
     const [, to] = trimmed(node, from, next);
     if (first.bottom > area.top) lines.push({ box: boxOf(node, from, to), from, to });
     [from] = trimmed(node, next, end);

@@ -13,7 +13,7 @@ import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
-import { AuthorsText } from '../shared/labels/AuthorsText.tsx';
+import { UserLessonTag } from '../shared/labels/UserLessonTag.tsx';
 import styles from './ExerciseBar.module.css';
 import { MoreMenu } from './MoreMenu.tsx';
 import { SearchButton } from './SearchButton.tsx';
@@ -71,7 +71,7 @@ export function ChallengeControls() {
       <h1 className={isNarrow ? 'visually-hidden' : styles.level}>
         {level && t(`challenge.level_${level}`)}
       </h1>
-      <AuthorsText />
+      <UserLessonTag />
       {level !== 'lab' && (
         <Button
           look="quiet"

@@ -33,13 +33,13 @@ export interface Note {
   readonly other?: number;
   /** The shard of which `node` is or was the master. */
   readonly shard?: number;
-  /** The outage that a `served` note ends. */
+  /** If `kind` is `served`: the period in which the failed master's clients could not write. */
   readonly outage?: readonly [fromUs: number, toUs: number];
-  /** The instance of the clients whose outage that is. Absent if there is only one. */
+  /** The client instance that had `outage`. Absent if the run has only one instance. */
   readonly instance?: number;
-  /** The number of inputs before a `prompt` note. */
+  /** If `kind` is `prompt`: the number of inputs that the run had received. */
   readonly inputs?: number;
-  /** The cut or the heal of a `network` note. */
+  /** If `kind` is `network`: the event that started or healed the partition. */
   readonly event?: TraceEvent;
   /** The input's index in its branch, and the index of the first input of the same action. */
   readonly input?: readonly [index: number, action: number];

@@ -20,7 +20,7 @@ import { addSentinels } from './addSentinels.ts';
 import { ComposeFile } from './ComposeFile.ts';
 import { servicesOf } from '../../../../model/formats/compose/layers.ts';
 import { containerOfService } from './containerOfService.ts';
-import { projectNameOf, readBridges } from './joinProjects.ts';
+import { projectNameOf, readBridges } from './colocateProjects.ts';
 import { countKeyOf, scalingOf } from './scaling.ts';
 import type { Stack } from './Stack.ts';
 import { supervised } from './supervised.ts';

@@ -14,7 +14,7 @@ import { goBack, goToStep } from '../../../store/lesson/playLesson.ts';
 import { useIsWorking } from '../../../store/lesson/working.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { Asked } from './Asked.tsx';
-import { AuthorsText } from '../../shared/labels/AuthorsText.tsx';
+import { UserLessonTag } from '../../shared/labels/UserLessonTag.tsx';
 import { InvitationHelp, OwnInvitation } from './Invitation.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
@@ -115,7 +115,7 @@ export function LessonControls() {
         </span>
       )}
       <h1 className={styles.title}>{localize(lesson.title)}</h1>
-      <AuthorsText />
+      <UserLessonTag />
       {server !== null && server !== DEFAULT_SERVER && (
         <span className={styles.tag} data-tag>
           {SERVER_LABELS[server]}

@@ -2,7 +2,7 @@
 import type { Card } from '../cards/CardsModel.ts';
 import type { MeterModel } from '../cards/marks/MarkModels.ts';
 import type { Phrase } from '../cards/Phrase.ts';
-import type { NewsSubject } from '../cards/messages/narrowNews.ts';
+import type { FocusedSuspect } from '../cards/messages/narrowNews.ts';
 
 export interface MeshNode extends Pick<
   Card,
@@ -75,7 +75,7 @@ export interface MeshModel {
   readonly siteLinks: readonly MeshSiteLink[];
   readonly meters: readonly MeterModel[];
   /** Present while several nodes are suspected. */
-  readonly subject?: NewsSubject | undefined;
+  readonly subject?: FocusedSuspect | undefined;
   /** While some running nodes have not met, the pairs that know each other among all pairs. */
   readonly pairs: { readonly known: number; readonly all: number } | null;
 }

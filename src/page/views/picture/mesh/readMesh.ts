@@ -8,7 +8,7 @@ import { readSentinel } from '../cards/readSentinel.ts';
 import { readServerHeader } from '../cards/readServer.ts';
 import { stagedNodes } from '../cards/readStaging.ts';
 import type { MeshLink, MeshModel, MeshNode } from './MeshModel.ts';
-import { readNewsSubject } from '../cards/messages/narrowNews.ts';
+import { findFocusedSuspect } from '../cards/messages/narrowNews.ts';
 import { readMeshLinks } from './readMeshLinks.ts';
 import { readSides } from './readSides.ts';
 
@@ -31,7 +31,7 @@ export function readMesh(run: RunAtMoment): MeshModel | null {
     siteLinks,
     meters,
     pairs: countPairs(nodes, links),
-    subject: readNewsSubject(moment.summary),
+    subject: findFocusedSuspect(moment.summary),
   };
 }
 

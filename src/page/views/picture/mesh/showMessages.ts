@@ -6,7 +6,7 @@ import { NEWS_HOLD_US } from '../cards/messages/MessageFeed.ts';
 import {
   narrowNews,
   type NarrowedMessage,
-  type NewsSubject,
+  type FocusedSuspect,
 } from '../cards/messages/narrowNews.ts';
 
 export interface ShownMessage {
@@ -30,7 +30,7 @@ export interface MessageMoment {
   readonly pausedNodes: readonly number[];
   readonly hasStreaks: boolean;
   readonly selectedId: string | null;
-  readonly subject?: NewsSubject | undefined;
+  readonly subject?: FocusedSuspect | undefined;
 }
 
 /** The time for which a streak is on the screen. A message that takes longer is drawn where it is. */

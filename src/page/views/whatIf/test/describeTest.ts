@@ -2,7 +2,7 @@
 import type { CommonFailure } from '../../../../analysis/runs/experiments/commonFailures.ts';
 import type { FailureCost } from '../../../../analysis/runs/experiments/failureCost.ts';
 import {
-  compareHarms,
+  compareWorstFirst,
   isFinished,
   worstHarmOf,
 } from '../../../../analysis/runs/experiments/failureHarm.ts';
@@ -79,7 +79,8 @@ function describeConfigured(t: T, test: Test, first: CommonFailure, isPlanned: b
   const worse = rankFailures(test).flatMap((failure) => {
     const own = costAt(test, failure);
     const isPoint = pointIndexOf(test, failure) >= 0 && own?.outageS === Infinity;
-    const order = compareHarms(own, cost) || (isPoint ? comparePoints(test, failure, first) : 0);
+    const order =
+      compareWorstFirst(own, cost) || (isPoint ? comparePoints(test, failure, first) : 0);
     return isFinished(own) && order < 0 ? [{ failure, own }] : [];
   });
   // Lost data and a failure without recovery are both named, and lesser harms only if they are the worst.

@@ -2,7 +2,7 @@
 import type { CommonFailure } from '../../../../analysis/runs/experiments/commonFailures.ts';
 import { costOf, type FailureCost } from '../../../../analysis/runs/experiments/failureCost.ts';
 import {
-  compareHarms,
+  compareWorstFirst,
   isFinished,
   worstHarmOf,
 } from '../../../../analysis/runs/experiments/failureHarm.ts';
@@ -35,7 +35,7 @@ export function rankFailures(test: Test, column = 0): readonly CommonFailure[] {
   };
   return test.failures.toSorted(
     (a, b) =>
-      compareHarms(finished(a), finished(b)) ||
+      compareWorstFirst(finished(a), finished(b)) ||
       outageOf(b) - outageOf(a) ||
       comparePoints(test, a, b),
   );

@@ -5,7 +5,7 @@ import { askHost } from '../../../../store/link/link.ts';
 import { historyKeyOf, runStore } from '../../../../store/run.ts';
 import { topicOf } from './newsTopic.ts';
 import { MessageFeed } from './MessageFeed.ts';
-import { narrowNews, readNewsSubject } from './narrowNews.ts';
+import { narrowNews, findFocusedSuspect } from './narrowNews.ts';
 import type { SentPacket } from './messagesOf.ts';
 
 /** A frame has a packet's progress and travel time as 32-bit floats. */
@@ -19,7 +19,7 @@ export function hasNewsIn(
   const messages = (capture?.messages ?? []).filter(
     (one) => one.from === from && one.to === to && Math.abs(one.sentUs - sentUs) <= ROUNDING_US,
   );
-  const subject = messages.length > 0 ? readNewsSubject(summary) : undefined;
+  const subject = messages.length > 0 ? findFocusedSuspect(summary) : undefined;
   return messages.some((one) => topicOf(subject ? narrowNews(one, subject) : one) !== null);
 }
 

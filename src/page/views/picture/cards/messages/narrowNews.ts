@@ -1,9 +1,10 @@
-/** Limits the news that the mesh and the Overview point out to the subject, while several nodes are suspected. */
+/** Limits the news that the mesh and the Overview point out to one node, while several nodes are suspected. */
 import type { CapturedMessage } from '../../../../../model/protocol/Capture.ts';
 import type { NewsKind, NodeFact } from '../../../../../model/protocol/Gossip.ts';
 import type { RunSummary } from '../../../../../model/protocol/Summary.ts';
 
-export interface NewsSubject {
+/** The suspected node whose failure detection the picture follows. */
+export interface FocusedSuspect {
   readonly node: number;
   /** The nodes in the shards of the other suspected masters. */
   readonly unrelated: readonly number[];
@@ -22,7 +23,7 @@ const OF_HEALTH: ReadonlySet<NewsKind> = new Set([
   'withdrawn',
 ]);
 
-export function readNewsSubject({ marks, nodes }: RunSummary): NewsSubject | undefined {
+export function findFocusedSuspect({ marks, nodes }: RunSummary): FocusedSuspect | undefined {
   if (marks?.suspicions === undefined) return undefined;
   const { subject, masters } = marks.suspicions;
   const shards = new Set(masters.map((master) => nodes[master]?.dataShard));
@@ -34,7 +35,7 @@ export function readNewsSubject({ marks, nodes }: RunSummary): NewsSubject | und
 /** The message keeps all its `news`, which its panel lists. */
 export function narrowNews(
   message: CapturedMessage,
-  { node, unrelated }: NewsSubject,
+  { node, unrelated }: FocusedSuspect,
 ): NarrowedMessage {
   const { news, type, from, to, suspects } = message;
   if (news.length > 0) {

@@ -36,7 +36,7 @@ export function readBridges(service: Tree, stack: Stack): readonly BridgeNetwork
   });
 }
 
-export function joinProjects({ workloads, calls }: ResolvedFiles): ResolvedFiles {
+export function colocateProjects({ workloads, calls }: ResolvedFiles): ResolvedFiles {
   let all = workloads;
   for (const at of workloads.keys()) {
     const own = all[at] as DeployedWorkload;

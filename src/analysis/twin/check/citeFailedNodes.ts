@@ -6,7 +6,7 @@ import type { Sources } from './Sources.ts';
 import type { Evidence, TwinFinding } from './TwinFinding.ts';
 
 /** The finding cites the first text that lists the most of its nodes. It is unchanged if no text has lines for them. */
-export function withNodeLines(finding: TwinFinding, twin: Twin, sources: Sources): TwinFinding {
+export function citeFailedNodes(finding: TwinFinding, twin: Twin, sources: Sources): TwinFinding {
   const nodes = domainsOf(finding.evidence).flatMap((place) => place.nodes);
   const [best] = sources.texts
     .filter(([source]) => !sources.servers.has(source))

@@ -1,9 +1,9 @@
 import { useLesson } from '../../../store/lesson/lesson.ts';
 import { useT } from '../language/useT.ts';
-import styles from './AuthorsText.module.css';
+import styles from './UserLessonTag.module.css';
 
 /** Says that the text of a lesson from a link, a file or a draft is not Slotscope's own. */
-export function AuthorsText() {
+export function UserLessonTag() {
   const t = useT();
   const isUserSupplied = useLesson((open) => open.isUserSupplied);
   if (!isUserSupplied) return null;
