@@ -10,7 +10,7 @@ export const ROOT = fileURLToPath(new URL('..', import.meta.url));
  * exit.
  *
  * Ctrl-C reaches the child directly through the shared terminal, so this process only waits for it.
- * A SIGTERM sent to this process is forwarded.
+ * The child gets a SIGTERM when this process gets one, or exits.
  *
  * - `tied`: for long-running programs. SIGINT is forwarded too (so the child may receive it twice),
  *   and an IPC channel lets the child detect that this process has exited for any reason.
@@ -38,10 +38,10 @@ export function run(program, args, options = {}) {
     };
     const passOn = () => child.kill('SIGTERM');
     process.on('SIGINT', onInterrupt);
-    process.on('SIGTERM', passOn);
+    process.on('SIGTERM', passOn).on('exit', passOn);
     const settle = (/** @type {number} */ code) => {
       process.off('SIGINT', onInterrupt);
-      process.off('SIGTERM', passOn);
+      process.off('SIGTERM', passOn).off('exit', passOn);
       resolve(code);
     };
     child.on('error', () => settle(127));

@@ -48,8 +48,9 @@ export function openAddresses(interfaces = networkInterfaces()) {
  *
  * @param {string} folder
  * @param {ServeOptions} [options]
+ * @param {import('./staticServer.mjs').WaitForFile} [waitFor]
  */
-export async function servePage(folder, { port: wanted, host } = {}) {
+export async function servePage(folder, { port: wanted, host } = {}, waitFor) {
   const first = wanted ?? process.env['PORT'] ?? String(FIRST_PORT);
   if (!/^\d{1,5}$/.test(first) || Number(first) > PORT_MAX)
     return giveUp(`the port must be a number from 0 to ${PORT_MAX}, not '${first}'`, 2);
@@ -58,7 +59,7 @@ export async function servePage(folder, { port: wanted, host } = {}) {
   if (isAll && others.length === 0)
     return giveUp('--host needs a network address, and this machine has none', 1);
   const hosts = [...new Set([THIS_MACHINE, ...others])];
-  const server = await serveFrom(folder, Number(first), hosts);
+  const server = await serveFrom(folder, Number(first), hosts, waitFor);
   console.log(`\n${describeAddresses(server.urls, others)}\n  Press Ctrl-C to stop.\n`);
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.on(signal, () => void server.close().then(() => process.exit(0)));
@@ -80,9 +81,10 @@ function describeAddresses(urls, others) {
  * @param {string} folder
  * @param {number} port
  * @param {readonly string[]} hosts
+ * @param {import('./staticServer.mjs').WaitForFile} [waitFor]
  * @returns {Promise<{ urls: readonly string[], close: () => Promise<unknown> }>}
  */
-export async function serveFrom(folder, port, hosts) {
+export async function serveFrom(folder, port, hosts, waitFor) {
   const last = Math.min(port + PORTS_TRIED - 1, PORT_MAX);
   for (let next = port; next <= last; next++) {
     /** @type {{ url: string, close: () => Promise<void> }[]} */
@@ -90,7 +92,7 @@ export async function serveFrom(folder, port, hosts) {
     try {
       let own = next;
       for (const host of hosts) {
-        const server = await startStaticServer({ folder, port: own, host });
+        const server = await startStaticServer({ folder, port: own, host, waitFor });
         servers.push(server);
         own ||= Number(new URL(server.url).port);
       }

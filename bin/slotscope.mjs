@@ -3,7 +3,7 @@
  * `slotscope`, the installed package's command. It serves the page, runs the bridge server that
  * exposes simulated nodes to real Redis clients, checks a deployment, or runs an experiment.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
@@ -26,9 +26,17 @@ slotscope --version
 
 const require = createRequire(import.meta.url);
 
+/** An installed package contains the site, but a clone builds it when it is first served. */
+async function buildMissingSite() {
+  const script = join(ROOT, 'scripts/build.mjs');
+  if (existsSync(join(ROOT, 'dist/serviceWorker.js')) || !existsSync(script)) return;
+  if ((await run(process.execPath, [script])) !== 0) process.exit(1);
+}
+
 endWithNpm();
 const [word, ...rest] = process.argv.slice(2);
 if (word === 'bridge') {
+  if (rest.some((argument) => /^--ui(=|$)/.test(argument))) await buildMissingSite();
   const program = ['--max-semi-space-size=64', join(ROOT, '.build/node/package/bridge.cjs')];
   const cwd = process.cwd();
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
@@ -54,5 +62,8 @@ if (word === 'bridge') {
   if (typeof options === 'string') {
     console.error(`slotscope: ${options}\n\n${HELP}`);
     process.exitCode = 2;
-  } else await servePage(join(ROOT, 'dist'), options);
+  } else {
+    await buildMissingSite();
+    await servePage(join(ROOT, 'dist'), options);
+  }
 }

@@ -5,6 +5,8 @@ import {
   sendNotFound,
 } from '../src/node/bridge/ui/staticFiles.mjs';
 
+/** @typedef {(path: string) => Promise<unknown> | undefined} WaitForFile */
+
 /**
  * Serves a folder like a static host, under an optional base path. By default it listens on
  * loopback only.
@@ -15,6 +17,7 @@ import {
  * @param {number} [options.port] 0 selects any free port
  * @param {string} [options.host] the local address to listen on
  * @param {boolean} [options.compresses] whether to compress files for browsers that accept it
+ * @param {WaitForFile | undefined} [options.waitFor] delays the request for a file that is still being built
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} rejects when the port is taken
  */
 export function startStaticServer({
@@ -23,8 +26,10 @@ export function startStaticServer({
   port = 0,
   host = '127.0.0.1',
   compresses = true,
+  waitFor,
 }) {
-  const server = createSiteServer((request, response) => {
+  const server = createSiteServer(async (request, response) => {
+    await waitFor?.(request.url?.split('?', 1)[0] ?? '');
     if (!compresses) delete request.headers['accept-encoding'];
     answer(folder, encodeURI(basePath), request, response);
   });

@@ -3,12 +3,13 @@
  * failed checks at the end. `--static` leaves out the unit tests. `--types` and `--lint` select
  * the checks of `npm run typecheck` and `npm run lint`.
  */
+import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { readOptions } from '../src/node/cli/arguments.mjs';
-import { runTool } from '../bin/run.mjs';
+import { ROOT, runTool } from '../bin/run.mjs';
 
 const FOLDERS = ['src', 'test', 'bin', 'scripts', 'tools'];
-const FILES = [...FOLDERS, 'vite.config.ts', 'vitest.config.ts', 'playwright.config.ts'];
+const FILES = [...FOLDERS, ...globSync('*.config.ts', { cwd: ROOT })];
 const PROJECTS = [
   'tsconfig.json',
   'tsconfig.pure.json',

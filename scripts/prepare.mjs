@@ -1,23 +1,25 @@
 /**
- * npm's `prepare` script. It builds the package's contents, so that installing the package needs no
- * build step.
+ * npm's `prepare` script. An archive and an installation from a Git URL get the site and the package, so
+ * that they need no build step. A clone builds each of them when it is first used.
  */
-import { existsSync } from 'node:fs';
-import { constants, getPriority, setPriority } from 'node:os';
+import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { ROOT } from '../bin/run.mjs';
-import { SHORT_RUN_FLAGS } from '../bin/shortRunFlags.mjs';
 
-// Skip the build if the development dependencies are not installed. The build scripts import those
-// dependencies, so they are loaded only after this check.
+/** Whether npm is working in this project, without packing it or installing it elsewhere. */
+function isClone() {
+  const { npm_config_local_prefix: project, npm_command: command, npm_config_global } = process.env;
+  const isLeaving = command === 'pack' || command === 'publish' || npm_config_global === 'true';
+  return !isLeaving && project !== undefined && realpathSync(project) === realpathSync(ROOT);
+}
+
+// The build scripts need the development dependencies, so they are loaded only after this check.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
-  for (const flag of SHORT_RUN_FLAGS) setFlagsFromString(flag);
-  const { ensurePageIsBuilt } = await import('./build/buildPage.mjs');
-  const page = ensurePageIsBuilt();
-  // The page's build, which has started in another process, takes longest and gets the CPU first.
-  setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  const { bundlePackage } = await import('./build/bundleNode.mjs');
-  const [isPageBuilt] = await Promise.all([page, bundlePackage()]);
-  if (!isPageBuilt) process.exit(1);
+  const { bundlePackage, deferPackage } = await import('./build/bundleNode.mjs');
+  if (isClone()) deferPackage();
+  else {
+    const { ensurePageIsBuilt } = await import('./build/buildPage.mjs');
+    const [isPageBuilt] = await Promise.all([ensurePageIsBuilt(), bundlePackage()]);
+    if (!isPageBuilt) process.exit(1);
+  }
 }

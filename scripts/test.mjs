@@ -7,7 +7,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
-import { run } from '../bin/run.mjs';
+import { ensurePageIsBuilt } from './build/buildPage.mjs';
+import { bundlePackage } from './build/bundleNode.mjs';
 import { bundleEngine } from './test/bundleEngine.mjs';
 import { tallyFreshSeeds } from './test/freshSeeds.mjs';
 import { brokenStage, NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './test/tally.mjs';
@@ -73,8 +74,11 @@ if (seed !== null) {
   console.log(seedNote);
   // As in the gate, all tests share one build with a URL and a course.
   process.loadEnvFile(new URL('../test/published/site.env', import.meta.url));
-  if ((await run(process.execPath, ['scripts/prepare.mjs'])) !== 0) process.exit(1);
 }
+if (!isSelection && suite === 'quick') process.env['SLOTSCOPE_PLAYGROUND_ONLY'] = '1';
+// Tests that run at the same time would otherwise each start these builds.
+else if (!isSelection && !(await Promise.all([ensurePageIsBuilt(), bundlePackage()]))[0])
+  process.exit(1);
 // Selected tests load the engine's own files, so that their stack traces name those files.
 if (!isSelection) process.env['SLOTSCOPE_ENGINE_BUNDLE'] = await bundleEngine();
 // Conformance tests mostly wait for the timers of real servers. The unit tests use the cores meanwhile,

@@ -66,8 +66,7 @@ jobs:
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6
-      # Its scripts would build the page once more, without its address.
-      - run: npm ci --ignore-scripts
+      - run: npm ci
       - run: npm run build -- --url "$PAGE_URL/"
         env:
           PAGE_URL: ${{ steps.pages.outputs.base_url }}

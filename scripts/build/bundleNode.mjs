@@ -1,12 +1,14 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ROOT } from '../../bin/run.mjs';
-import { constantImports } from '../../tools/vite/constantImports.mjs';
-import { librariesOfPage } from '../../tools/vite/sharedLibraries.mjs';
-import { shortExports } from '../../tools/vite/shortExports.mjs';
-import { cachedBundle } from './cachedBundle.mjs';
+import {
+  PACKAGE_ENTRIES,
+  PACKAGE_FOLDER,
+  writeLibraryFiles,
+} from '../../tools/vite/packageFiles.ts';
+import { cachedBundle, discardStaleBundle, singleFileConfig } from './cachedBundle.mjs';
 
-const SOURCES = ['scripts/build/bundleNode.mjs', 'bin', 'src'];
+const SOURCES = ['bin', 'src'];
+const PACKAGE_SOURCES = [...SOURCES, 'vite.package.config.ts'];
 /** The further folders that an entry point outside src and bin may import. */
 const TOOL_SOURCES = [
   'test/support',
@@ -14,19 +16,6 @@ const TOOL_SOURCES = [
   'test/content/lessons/challenges',
   'tools',
 ];
-
-const LIBRARY = join(ROOT, 'src/node/bridge/library');
-
-/** The package's entry points, by output file name. */
-const PACKAGE_ENTRIES = {
-  bridge: 'src/node/bridge/bridge.ts',
-  check: 'src/node/cli/check.ts',
-  try: 'src/node/cli/try.ts',
-  merge: 'src/node/cli/merge.ts',
-  serve: 'bin/servePage.mjs',
-  index: 'src/node/bridge/library/index.ts',
-  child: 'src/node/bridge/library/child.ts',
-};
 
 /**
  * Bundles a TypeScript entry point into one file, which starts and simulates faster than its sources. The bundle is
@@ -39,63 +28,34 @@ const PACKAGE_ENTRIES = {
  */
 export async function bundleNode(entry) {
   const name = basename(entry, '.ts');
-  const folder = await cachedBundle(name, {
-    entries: { [name]: entry },
-    sources: /^(src|bin)\//.test(entry) ? SOURCES : [...SOURCES, ...TOOL_SOURCES],
-    output: { codeSplitting: false },
-    hasSourceMaps: true,
-  });
+  const sources = [entry, ...SOURCES, ...(/^(src|bin)\//.test(entry) ? [] : TOOL_SOURCES)];
+  const folder = await cachedBundle(name, sources, () => singleFileConfig(name, entry));
   return join(folder, `${name}.mjs`);
 }
 
-/**
- * Bundles the package's entry points. They share one copy of the engine, are minified like the
- * page, and include their dependencies, except the parsers that the page has too.
- * They are CommonJS, which Jest needs, and `index.mjs`
- * passes the library on to ES modules, so that a process never loads two copies of it.
- *
- * @returns {Promise<string>} their folder
- */
+/** @returns {Promise<string>} the folder of the package's build, which is cached in the same way */
 export function bundlePackage() {
-  const minify = { compress: true, mangle: true, codegen: { removeWhitespace: true } };
-  /** @type {import('vite').Rolldown.OutputOptions} */
-  const output = {
-    minify,
-    comments: false,
-    format: 'cjs',
-    strict: true,
-    dynamicImportInCjs: false,
-    entryFileNames: '[name].cjs',
-    chunkFileNames: 'shared-[hash].cjs',
-  };
-  return cachedBundle('package', {
-    entries: PACKAGE_ENTRIES,
-    sources: [...SOURCES, 'tools/vite'],
-    plugins: [librariesOfPage(), constantImports(), shortExports()],
-    output,
-    includesDependencies: true,
-    complete: addLibraryFiles,
-  });
+  return cachedBundle(
+    'package',
+    PACKAGE_SOURCES,
+    async () => (await import('../../vite.package.config.ts')).default,
+  );
 }
 
-/**
- * Adds the entry point for ES modules and the types, and reformats the library's entry.
- *
- * @param {string} folder
- */
-async function addLibraryFiles(folder) {
-  const { minifySync } = await import('vite');
-  // Node prints the line that threw an uncaught error, so the library's own lines must be short.
-  const entry = join(folder, 'index.cjs');
-  const keepLines = { compress: false, mangle: false, codegen: { removeWhitespace: false } };
-  writeFileSync(entry, minifySync(entry, readFileSync(entry, 'utf8'), keepLines).code);
-  const types = readFileSync(join(LIBRARY, 'slotscope.d.ts'), 'utf8');
-  const names = [...types.matchAll(/^export declare function (\w+)/gm)].map(([, name]) => name);
-  const wrapper = `import library from './index.cjs';\nexport const { ${names.join(', ')} } = library;\n`;
-  writeFileSync(join(folder, 'index.mjs'), wrapper);
-  writeFileSync(join(folder, 'slotscope.d.mts'), `export * from './slotscope.cjs';\n`);
-  for (const file of readdirSync(LIBRARY).filter((name) => name.endsWith('.d.ts'))) {
-    const text = readFileSync(join(LIBRARY, file), 'utf8').replaceAll(".js';", ".cjs';");
-    writeFileSync(join(folder, file.replace('.d.ts', '.d.cts')), text);
-  }
+/** An entry point that builds the package, which replaces it, and then loads its replacement. */
+const PLACEHOLDER = `console.error('Building the slotscope package…');
+const build = "await (await import('./scripts/build/bundleNode.mjs')).bundlePackage()";
+const options = { cwd: require('node:path').join(__dirname, '../../..'), stdio: ['ignore', 2, 2] };
+require('node:child_process').execFileSync(process.execPath, ['--input-type=module', '--eval', build], options);
+delete require.cache[__filename];
+module.exports = require(__filename);
+`;
+
+/** Makes the first use of a command or of the library build the package, unless it is up to date. */
+export function deferPackage() {
+  if (!discardStaleBundle('package', PACKAGE_SOURCES)) return;
+  mkdirSync(PACKAGE_FOLDER, { recursive: true });
+  for (const name of Object.keys(PACKAGE_ENTRIES))
+    writeFileSync(join(PACKAGE_FOLDER, `${name}.cjs`), PLACEHOLDER);
+  writeLibraryFiles(PACKAGE_FOLDER);
 }

@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '../../bin/run.mjs';
-import { cachedBundle } from '../build/cachedBundle.mjs';
+import { cachedBundle, singleFileConfig } from '../build/cachedBundle.mjs';
 
 /** These folders import only each other, so no module exists both inside and outside the bundle. */
 const FOLDERS = [
@@ -23,15 +23,11 @@ const ENTRY = '.build/engineModules.ts';
 /** @returns {Promise<string>} the bundle's folder, which is the value for `SLOTSCOPE_ENGINE_BUNDLE` */
 export function bundleEngine() {
   writeEntry();
-  return cachedBundle('engine', {
-    entries: { engine: ENTRY },
-    sources: ['scripts/test/bundleEngine.mjs', ...FOLDERS],
-    output: { codeSplitting: false },
-    hasSourceMaps: true,
-    complete: (folder) => {
-      storeNamespacesAsDictionaries(folder);
-      return listExports(folder);
-    },
+  const sources = [ENTRY, 'scripts/test/bundleEngine.mjs', ...FOLDERS];
+  const loadConfig = () => singleFileConfig('engine', ENTRY);
+  return cachedBundle('engine', sources, loadConfig, (folder) => {
+    storeNamespacesAsDictionaries(folder);
+    return listExports(folder);
   });
 }
 

@@ -3,7 +3,7 @@ import { request, type IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { startStaticServer } from '../../bin/staticServer.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
@@ -84,4 +84,26 @@ test('a page is sent again after an upgrade that keeps its size and modification
 
   expect([unchanged.status, upgraded.status]).toEqual([304, 200]);
   expect(await upgraded.text()).toBe('release 2');
+});
+
+test('the request for a file that is still being built waits for it, and other requests do not', async () => {
+  const requested = Promise.withResolvers<void>();
+  const built = Promise.withResolvers<void>();
+  const building = await startStaticServer({
+    folder,
+    waitFor(path) {
+      if (path !== '/later.txt') return undefined;
+      requested.resolve();
+      return built.promise;
+    },
+  });
+  onTestFinished(building.close);
+
+  const later = fetch(`${building.url}later.txt?query`);
+  await requested.promise;
+  expect(await (await fetch(`${building.url}page.js`)).text()).toBe(TEXT);
+  writeFileSync(join(folder, 'later.txt'), 'built');
+  built.resolve();
+
+  expect(await (await later).text()).toBe('built');
 });

@@ -2,9 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { runTool } from '../../bin/run.mjs';
 import { startStaticServer } from '../../bin/staticServer.mjs';
-import { DIST } from '../../scripts/build/buildPage.mjs';
+import { buildPart, DIST } from '../../scripts/build/buildPage.mjs';
 import { IS_DIST_PUBLISHED, PUBLISHED_ENV } from '../published/publishedSite.ts';
 import { test } from './fixtures.ts';
 import * as ui from './ui.ts';
@@ -15,9 +14,8 @@ test.beforeAll(async () => {
   if (IS_DIST_PUBLISHED) return;
   test.setTimeout(540_000);
   site = test.info().outputPath('site');
-  const env = { NODE_ENV: 'production', ...PUBLISHED_ENV };
-  const build = ['build', '--outDir', site, '--sourcemap', 'false', '--logLevel', 'error'];
-  expect(await runTool('vite/bin/vite.js', build, { env })).toBe(0);
+  for (const part of ['playground', 'site'] as const)
+    expect(await buildPart(part, { outDir: site, env: PUBLISHED_ENV })).toBe(true);
 });
 
 test('lessons, the guide and the manual have preview pictures, and the site has a sitemap', () => {

@@ -133,6 +133,21 @@ test('a Chinese run with an application and the shell, which is too long for a l
   expect((await ask(reader, 'run.attach', null)).summary.application).toBeDefined();
 });
 
+test('a tab that opened before the site was built can save a file', async ({ page, reader }) => {
+  const html = readFileSync(join(DIST, 'index.html'), 'utf8');
+  const body = html.replace(/<body.*?>/, '<body>').replace(/<link[^>]*id="opening".*?>/, '');
+  await page.route('./', (route) => route.fulfill({ body, contentType: 'text/html' }), {
+    times: 1,
+  });
+  await ui.openCluster(page);
+  await expect(page.locator('body')).not.toHaveAttribute('data-file-kit');
+  await ui.shareButton(page).click();
+
+  await reader.goto((await ui.saveHtmlFile(page)).href);
+
+  await expect.poll(() => ui.clockOf(reader)).toBe(4);
+});
+
 base('every chunk of the build can be converted, and each part names existing chunks', async () => {
   const assets = join(DIST, 'assets');
   const names = readdirSync(assets);
@@ -144,9 +159,9 @@ base('every chunk of the build can be converted, and each part names existing ch
 
   const chunks = names.map((name) => name.replace(/-[\w-]{8}\.js$/, ''));
   expect(chunks).toEqual(expect.arrayContaining(parts.flatMap(chunksOf)));
-  const worker = toWorkerScript(await collectChunks(kit.worker, parts, read), kit.worker);
+  const worker = toWorkerScript(await collectChunks(kit.worker, parts, read), kit.worker.entry);
   expect(() => new Script(worker)).not.toThrow();
-  const page = Object.values(toPageModules(await collectChunks(kit.entry, parts, read)));
+  const page = Object.values(toPageModules(await collectChunks(kit.page, parts, read)));
   expect(
     page.flat().flatMap((code) => code.match(/(from|import)\(?["'`]\.\/.{40}/g) ?? []),
   ).toEqual([]);

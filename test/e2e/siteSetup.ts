@@ -9,7 +9,9 @@ import { startStaticServer } from '../../bin/staticServer.mjs';
 export default async function setup(): Promise<() => Promise<void>> {
   // Each worker loads the configuration again, and so finds a browser that is installed here.
   if (!(await ensureChromium())) throw new Error('no Chromium was found');
-  if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
+  // The quick suite opens neither the guide nor the manual.
+  const part = process.env['SLOTSCOPE_PLAYGROUND_ONLY'] ? 'playground' : 'site';
+  if (!(await ensurePageIsBuilt(part))) throw new Error('the page does not build');
   // Compressing the page again for each test would take a tenth of the tests' CPU time.
   const server = await startStaticServer({
     folder: DIST,

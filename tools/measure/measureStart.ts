@@ -1,6 +1,6 @@
 /**
  * Times `npm ci && npm start` in fresh copies of HEAD and of an earlier commit, until the playground
- * and the guide answer. The commits take turns. Requires git and tar.
+ * answers. The commits take turns. Requires git and tar.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,8 +14,6 @@ import { must } from '../../src/model/base/assert.ts';
 import { outputOf } from './earlierCheckout.ts';
 import type { Harness } from './Harness.ts';
 import { median, report } from './results.ts';
-
-const PAGES = ['', 'guide/'];
 
 export async function measureStart({ revision }: Harness, [turns = 1]: number[]): Promise<void> {
   const [commit = '', earlierCommit = ''] = ['HEAD', revision].map((name) =>
@@ -67,11 +65,9 @@ async function timeStart(folder: string): Promise<number> {
   const exited = once(server, 'exit');
   try {
     const url = await readAddress(server.stdout);
-    for (const page of PAGES) {
-      const response = await fetch(url + page);
-      if (!response.ok) throw new Error(`${url}${page} answered with status ${response.status}`);
-      await response.text();
-    }
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`${url} answered with status ${response.status}`);
+    await response.text();
     return Math.round((performance.now() - startMs) / 100) / 10;
   } finally {
     server.kill();

@@ -1,18 +1,14 @@
-/**
- * A top-level function as the bundler prints it: a first line, indented lines and a closing brace. A
- * function with a template literal does not match, because the lines of a template can look like anything.
- */
-const FUNCTION = /^((?:export )?(?:async )?function\b[^`\n]*\{\n)((?:\t[^`\n]*\n)+)(?=\}$)/gm;
+/** A line of code that neither opens nor closes a template literal, whose lines can look like anything. */
+const LINE = '[^`\\n]*(?:`[^`\\n]*`[^`\\n]*)*';
+/** A top-level function, class or table as the bundler prints it: a first line, indented lines and a closing bracket. */
+const BLOCK = new RegExp(`^(\\w[^\`\\n]*[{[]\\n)((?:\\t${LINE}\\n)+)(?=[}\\]])`, 'gm');
 
 /**
- * Replaces the bodies of top-level functions with spaces, so that all other code keeps its position.
+ * Replaces the bodies of top-level blocks with spaces, so that all other code keeps its position.
  * Parsing the result is much faster, because passing a syntax tree to JavaScript costs more than building it.
  *
  * @param {string} code printed by the bundler
- * @param {(body: string) => boolean} [isNeeded] selects the bodies to keep
  */
-export function blankBodies(code, isNeeded = () => false) {
-  return code.replace(FUNCTION, (whole, head, body) =>
-    isNeeded(body) ? whole : head + ' '.repeat(body.length),
-  );
+export function blankBodies(code) {
+  return code.replace(BLOCK, (_, head, body) => head + ' '.repeat(body.length));
 }

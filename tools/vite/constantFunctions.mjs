@@ -9,7 +9,6 @@
  */
 import MagicString from 'magic-string';
 import { blankBodies } from './blankBodies.mjs';
-import { editedCode } from './editedCode.mjs';
 
 /**
  * Related bundler options: inline constant values, and keep top-level `const` instead of converting
@@ -38,7 +37,11 @@ export function constantFunctions() {
         moved.appendLeft(end, ';\n');
         if (start > top) moved.move(start, end, top);
       }
-      return editedCode(moved, this.environment);
+      const { sourcemap } = this.environment.config.build;
+      return {
+        code: moved.toString(),
+        map: sourcemap ? moved.generateMap({ hires: 'boundary' }) : null,
+      };
     },
   };
 }

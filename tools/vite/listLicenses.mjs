@@ -1,11 +1,10 @@
 /**
- * A Vite plugin that lists the licences of all bundled packages. Vite's own list omits workers and
- * the shared libraries, because they are separate builds.
+ * A Vite plugin that lists the licences of all bundled packages. Vite's own list omits workers,
+ * because they are separate builds.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { groupBy } from '../../src/model/base/groupBy.ts';
-import { findLibraryModules } from './sharedLibraries.mjs';
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
 
@@ -40,9 +39,8 @@ export function listLicenses(fileName) {
     config: () => ({ worker: { plugins: () => [recordWorker] } }),
     generateBundle: {
       order: 'post',
-      async handler(_, bundle) {
-        const libraryModules = await findLibraryModules(bundle);
-        const modules = [...modulesOf(bundle), ...workerModules, ...libraryModules];
+      handler(_, bundle) {
+        const modules = [...modulesOf(bundle), ...workerModules];
         const folders = new Set(modules.flatMap((id) => PACKAGE_FOLDER.exec(id) ?? []));
         this.emitFile({ type: 'asset', fileName, source: formatList([...folders].toSorted()) });
       },

@@ -13,19 +13,22 @@ import { ROOT, run } from '../../bin/run.mjs';
 
 const RUN = 'course-run-';
 
+/** @returns the built-in lessons, labs and challenges, and those of the course */
+export async function readExercises() {
+  const { withOwnCourses } = await import('../../src/content/lessons/courses.ts');
+  return withOwnCourses(coursesOf(requireValid(await readCourse(courseFolder())))).exercises;
+}
+
 /**
- * Reads the course and simulates its runs. Any error fails the build, so that an incomplete course
- * is never published.
+ * Any error fails the build, so that an incomplete course is never published.
+ *
+ * @template Value
+ * @param {Value | string} result a string is an error message
+ * @returns {Value}
  */
-export async function loadCourse() {
-  const folder = courseFolder();
-  const course = await readCourse(folder);
-  const played = typeof course === 'string' ? course : await playedRunsOf(course);
-  if (typeof course !== 'string' && typeof played !== 'string')
-    return { courses: coursesOf(course), plugin: ownCourse(course, played) };
-  console.error(
-    `The course in ${folder} cannot be built. ${typeof played === 'string' ? played : ''}`,
-  );
+function requireValid(result) {
+  if (typeof result !== 'string') return result;
+  console.error(`The course in ${courseFolder()} cannot be built. ${result}`);
   return process.exit(1);
 }
 
@@ -34,12 +37,10 @@ function coursesOf({ title, lessons }) {
   return lessons.length === 0 ? [] : [{ name: 'own', title, lessons }];
 }
 
-/**
- * @param {CourseFiles} course
- * @param {readonly PlayedRun[]} played the result of each run in the course
- * @returns {import('vite').Plugin}
- */
-function ownCourse(course, played) {
+/** @returns {Promise<import('vite').Plugin>} */
+export async function ownCourse() {
+  const course = requireValid(await readCourse(courseFolder()));
+  const played = requireValid(await playedRunsOf(course));
   const { runs } = course;
   const cards = runs.map(({ file }, at) => {
     const card = { name: RUN + at, title: titleOfRun(file), ...played[at] };

@@ -1,7 +1,4 @@
-/**
- * Fetches JSON that the build has compressed into a `.bin` file. Other files, such as those of the
- * development server, are plain JSON.
- */
+/** Fetches a JSON file, and decompresses it if its name ends with `.bin`. */
 export async function fetchPackedJson(url: string): Promise<unknown> {
   const { ok, status, body } = await fetch(url);
   if (!ok || body === null) throw new Error(`${status} ${url}`);

@@ -60,7 +60,7 @@ async function run(command: string, cwd: string): Promise<ShellResult> {
     npm_config_audit: false,
     npm_config_update_notifier: false,
   });
-  if (output.includes('built in')) builds++;
+  if (output.includes('Building the playground')) builds++;
   return { status, output };
 }
 

@@ -3,7 +3,6 @@ import { join, resolve } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { listLicenses } from '../../../tools/vite/listLicenses.mjs';
-import { sharedLibraries } from '../../../tools/vite/sharedLibraries.mjs';
 
 const PAGE = `import { quantize } from 'gifenc/dist/gifenc.esm.js';
   console.log(quantize, new Worker(new URL('./worker.js', import.meta.url), { type: 'module' }));`;
@@ -12,7 +11,7 @@ const WORKER = `import { diffLines } from 'diff';
   import { parse } from 'unbash';
   console.log(diffLines, mean, parse, import('semver/functions/valid.js'));`;
 
-test('the list has exactly the packages of the page, its worker and the shared libraries', async () => {
+test('the list has exactly the packages of the page and its worker', async () => {
   mkdirSync('.build', { recursive: true });
   const root = mkdtempSync(resolve('.build/licenses-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -23,8 +22,8 @@ test('the list has exactly the packages of the page, its worker and the shared l
     configFile: false,
     root,
     logLevel: 'error',
-    plugins: [listLicenses('licenses.md'), sharedLibraries()],
-    worker: { format: 'es', plugins: () => [sharedLibraries()] },
+    plugins: [listLicenses('licenses.md')],
+    worker: { format: 'es' },
     build: { write: false, rolldownOptions: { input: join(root, 'page.js') } },
   })) as Rolldown.RolldownOutput;
 

@@ -11,21 +11,13 @@ import { addressOf, languageOf, findTranslation } from './addresses.ts';
 import { extractStyles } from './extractStyles.ts';
 import { navigationOf } from './navigation.ts';
 import { Page, type PageProps } from './Page.tsx';
-import {
-  renderFigureTexts,
-  renderPlainTexts,
-  type Documents,
-  type PageText,
-} from './renderTexts.ts';
+import { renderTexts, type Documents } from './renderTexts.ts';
 import { runEntries } from './runEntries.ts';
 import { searchEntries } from './searchEntries.ts';
 import { sitemapOf } from './sitemapOf.ts';
 import { renderRedirects } from './renderRedirects.ts';
 
 export interface SiteOptions extends Pick<PageProps, 'url' | 'assets'> {
-  /** The counter of `renderFigureTexts`, and the texts that another thread renders with it. */
-  readonly taken: Int32Array;
-  readonly otherTexts: Promise<readonly PageText[]>;
   /** Null without `url`, because a preview needs an absolute address. */
   readonly drawPreview: ((lesson: Lesson) => Promise<Uint8Array>) | null;
 }
@@ -35,15 +27,14 @@ const DESCRIPTION_CHARS_MAX = 200;
 /** @returns the content of each file, by its path in the site */
 export async function renderSite(
   documents: Documents,
-  options: SiteOptions,
+  { url, assets, drawPreview }: SiteOptions,
 ): Promise<ReadonlyMap<string, string | Uint8Array>> {
-  const { url, assets, drawPreview } = options;
   const entries = JSON.stringify([...searchEntries(documents), ...(await runEntries())]);
   // The service worker caches the files in assets/, so the playground's search works offline.
   const search = `assets/search-${hashOf(entries)}.bin`;
   const files = new Map<string, string | Uint8Array>(renderRedirects());
   files.set(search, deflateRawSync(entries, { level: 9 }));
-  for await (const [source, { title, summary, html: withStyles }] of textsOf(documents, options)) {
+  for (const [source, { title, summary, html: withStyles }] of await renderTexts(documents)) {
     const address = addressOf(source);
     const language = languageOf(source);
     const isGuide = source.startsWith('guide/');
@@ -73,12 +64,6 @@ export async function renderSite(
   }
   if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
   return files;
-}
-
-async function* textsOf(documents: Documents, options: SiteOptions): AsyncGenerator<PageText> {
-  yield* await renderPlainTexts(documents);
-  yield* await renderFigureTexts(documents, options.taken);
-  yield* await options.otherTexts;
 }
 
 /** The page whose lists are the navigation beside a document. */

@@ -14,50 +14,32 @@ import { writeRunLinks } from './writeRunLinks.ts';
 /** The Markdown of each page, by its path in the project. */
 export type Documents = ReadonlyMap<string, string>;
 /** The path of a page's Markdown file, and the page's rendered text. */
-export type PageText = readonly [string, Rendered];
+type PageText = readonly [string, Rendered];
 
 const LINKED_RUNS = Object.entries({ ...ERROR_RUNS, ...QUESTION_RUNS });
-/** The figures that this thread has simulated. */
+/** The figures that have been simulated. */
 const figures = new Map<string, PlayedFigure>();
 
-export function renderPlainTexts(documents: Documents): Promise<readonly PageText[]> {
-  const sources = [...documents.keys()].filter((source) => !hasFigures(source, documents));
-  return renderTexts(sources, documents);
-}
-
-/**
- * Renders pages with figures until none is left. Several threads can share this work. A thread takes
- * a page together with its translation, which has the same figures.
- *
- * @param taken counts the pages that have been taken, in memory that the threads share
- */
-export async function renderFigureTexts(
-  documents: Documents,
-  taken: Int32Array,
-): Promise<readonly PageText[]> {
-  const sources = [...documents.keys()].filter((source) => hasFigures(source, documents));
-  const names = [...new Set(sources.map((source) => posix.basename(source)))];
+export async function renderTexts(documents: Documents): Promise<readonly PageText[]> {
+  // A page is rendered together with its translation, which has the same figures and runs.
+  const translations = Map.groupBy(documents.keys(), (source) => posix.basename(source));
   const texts: PageText[] = [];
-  for (;;) {
-    const name = names[Atomics.add(taken, 0, 1)];
-    if (name === undefined) return texts;
-    const translations = sources.filter((source) => posix.basename(source) === name);
-    texts.push(...(await renderTexts(translations, documents)));
-  }
+  for (const sources of translations.values())
+    texts.push(...(await renderTranslations(sources, documents)));
+  return texts;
 }
 
-function hasFigures(source: string, documents: Documents): boolean {
-  return figuresIn(documents.get(source) ?? '').length > 0;
-}
-
-async function renderTexts(sources: readonly string[], documents: Documents): Promise<PageText[]> {
+async function renderTranslations(
+  sources: readonly string[],
+  documents: Documents,
+): Promise<PageText[]> {
   const markdown = sources.map((source) => documents.get(source)).join('\n');
   const shown = figuresIn(markdown);
   for (const figure of FIGURES.filter(({ name }) => shown.includes(name) && !figures.has(name)))
     figures.set(figure.name, await playFigure(figure, undefined, new StillHost()));
   const linked = LINKED_RUNS.filter(([name]) => markdown.includes(`run:${name}`));
   const simulated = {
-    // A page must not depend on the pages that its thread rendered earlier.
+    // A page must not depend on the pages that were rendered earlier.
     figures: new Map([...figures].filter(([name]) => shown.includes(name))),
     runLinks: await writeRunLinks(Object.fromEntries(linked)),
   };

@@ -1,6 +1,6 @@
 /**
  * The only inline script of an HTML file. It unpacks the file's archive and starts the page from it.
- * `tools/vite/htmlFileKit.mjs` compiles this module alone, so it may import only types.
+ * `tools/vite/createFileKit.ts` compiles this module alone, so it may import only types.
  */
 import type { FileArchive, HtmlFile } from '../../store/htmlFile.ts';
 

@@ -1,19 +1,15 @@
 import type { Opening, OpeningJson, EventMessage } from '../../../../model/protocol/Opening.ts';
 
 /**
- * The URL of the recording of the default run's first seconds, filled in by the build
- * (`tools/vite/openingFile.mjs`). Without the recording, nothing is shown until the engine has loaded.
- */
-const ADDRESS = 'OPENING_FILE';
-
-/**
  * Fetches the recording of the default run's first seconds. Returns null if the file is missing or
  * incomplete.
  */
 export async function fetchOpening(): Promise<Opening | null> {
-  if (!ADDRESS.includes('/')) return null;
+  // The site's build adds this link (`tools/vite/sitePages.ts`).
+  const link = document.querySelector<HTMLLinkElement>('link#opening');
+  if (link === null) return null;
   try {
-    const { ok, body } = await fetch(ADDRESS);
+    const { ok, body } = await fetch(link.href);
     if (!ok || body === null) return null;
     const unpacked = body.pipeThrough(new DecompressionStream('deflate-raw'));
     return readOpening(await new Response(unpacked).arrayBuffer());

@@ -16,13 +16,12 @@ type Saving =
 export function HtmlFileForm({ getSubject }: HtmlFileFormProps) {
   const t = useT();
   const [saving, setSaving] = useState<Saving>({ phase: 'idle' });
-  const kitPath = document.body.dataset['fileKit'];
-  if (kitPath === undefined) return <p>{t('share.fileNeedsBuild')}</p>;
+  if (import.meta.env.DEV) return <p>{t('share.fileNeedsBuild')}</p>;
   const save = async (): Promise<void> => {
     setSaving({ phase: 'working' });
     try {
       const { saveHtmlFile } = await import('./htmlFile/saveHtmlFile.ts');
-      setSaving({ phase: 'saved', bytes: await saveHtmlFile(await getSubject(), kitPath, t) });
+      setSaving({ phase: 'saved', bytes: await saveHtmlFile(await getSubject(), t) });
     } catch (thrown) {
       setSaving({ phase: 'failed', text: thrown instanceof Error ? thrown.message : '' });
     }

@@ -19,16 +19,16 @@ export async function assembleFile(
   read: ReadAsset,
 ): Promise<string> {
   const [page, worker, styles] = await Promise.all([
-    collectChunks(kit.entry, parts, read),
+    collectChunks(kit.page, parts, read),
     collectChunks(kit.worker, parts, read),
     Promise.all(kit.styles.map(async (name) => (await read(name)).text())),
   ]);
   const archive: FileArchive = {
     ...settings,
     styles: styles.join('\n'),
-    entry: kit.entry,
+    entry: kit.page.entry,
     modules: toPageModules(page),
-    worker: toWorkerScript(worker, kit.worker),
+    worker: toWorkerScript(worker, kit.worker.entry),
   };
   const packed = new Blob([JSON.stringify(archive)])
     .stream()

@@ -1,4 +1,5 @@
 import type { T } from '../../../../../text/i18n/translate.ts';
+import { findSiteFile } from '../../../../../text/search/findSiteFile.ts';
 import { download } from '../../../../files/download.ts';
 import { lessonFileName } from '../../../../files/lessonFileName.ts';
 import { settingsStore } from '../../../../store/settings.ts';
@@ -11,7 +12,8 @@ import { planFile, type FileSubject } from './planFile.ts';
  *
  * @returns the file's size in bytes
  */
-export async function saveHtmlFile(subject: FileSubject, kitPath: string, t: T): Promise<number> {
+export async function saveHtmlFile(subject: FileSubject, t: T): Promise<number> {
+  const kitPath = await findSiteFile('fileKit');
   const kit = JSON.parse(await (await fetchFile(kitPath)).text()) as FileKit;
   const plan = planFile(subject, settingsStore.getState().language, t);
   const html = await assembleFile(plan, kit, (name) => fetchFile(`assets/${name}`));
