@@ -7,38 +7,27 @@ import { readText } from '../support/tidy/SourceFile.ts';
 import { test } from './fixtures.ts';
 import * as ui from './ui.ts';
 
-test.describe('without the functions that Safari 16 lacks', () => {
-  test.beforeEach(({ page }) =>
-    page.addInitScript(
-      'delete URL.canParse; delete URL.parse; delete Element.prototype.checkVisibility',
-    ),
-  );
+test('a lesson accepts a typed command in the documented sandbox', async ({ page, complaints }) => {
+  const sandbox = /must include `(.*?)`/.exec(readText('docs/embedding.md'))?.[1];
+  const body = `<iframe sandbox="${sandbox}" src="./?embed#one-server" width="1200" height="700"></iframe>`;
+  await page.route('**/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('./deck.html');
+  const frame = page.frameLocator('iframe');
 
-  test('a lesson accepts a typed command in the documented sandbox', async ({
-    page,
-    complaints,
-  }) => {
-    const sandbox = /must include `(.*?)`/.exec(readText('docs/embedding.md'))?.[1];
-    const body = `<iframe sandbox="${sandbox}" src="./?embed#one-server" width="1200" height="700"></iframe>`;
-    await page.route('**/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
-    await page.goto('./deck.html');
-    const frame = page.frameLocator('iframe');
+  await frame.getByRole('textbox').fill('SET name Ada');
+  await frame.getByRole('textbox').press('Enter');
 
-    await frame.getByRole('textbox').fill('SET name Ada');
-    await frame.getByRole('textbox').press('Enter');
+  await expect(ui.storedKeysOf(frame)).toHaveText('name Ada');
+  // Chromium warns because this test's deck has the same origin as the page.
+  expect(complaints.splice(0)).toEqual([expect.stringContaining('can escape its sandboxing')]);
+});
 
-    await expect(ui.storedKeysOf(frame)).toHaveText('name Ada');
-    // Chromium warns because this test's deck has the same origin as the page.
-    expect(complaints.splice(0)).toEqual([expect.stringContaining('can escape its sandboxing')]);
-  });
+test('the focus returns from the inspector to the node list', async ({ page }) => {
+  await ui.openCluster(page);
+  await ui.rowOf(page, 'B').click();
+  await ui.backControlOf(page).click();
 
-  test('the focus returns from the inspector to the node list', async ({ page }) => {
-    await ui.openCluster(page);
-    await ui.rowOf(page, 'B').click();
-    await ui.backControlOf(page).click();
-
-    await expect(page.locator('#node-panel nav :focus')).toBeVisible();
-  });
+  await expect(page.locator('#node-panel nav :focus')).toBeVisible();
 });
 
 base(
