@@ -11,7 +11,6 @@ import { type Judgement, seconds, unless } from '../screen/Judgement.ts';
 import { type Checker, isOrdinaryPause, judgeProblems } from '../simulation/checkers/Checker.ts';
 import { probeShards, type Probe } from './probeShards.ts';
 import { wrongClients } from './wrongClients.ts';
-import { groupBy } from '../../src/model/base/groupBy.ts';
 
 export const AVAILABILITY_CHECKER: Checker = {
   onPause: (run, pause) => (isOrdinaryPause(pause) ? judgeAvailability(run) : []),
@@ -107,7 +106,7 @@ function unrecorded(availability: Availability): readonly string[] {
   });
   // The observer gives one reason for a shard, although its clients may have different ones.
   const shardOf = (one: string): string => one.split(' ')[0] ?? '';
-  const main = groupBy(recorded, shardOf).map(
+  const main = [...Map.groupBy(recorded, shardOf).values()].map(
     (reasons) => reasons.find((one) => computed.includes(one)) ?? reasons.join(),
   );
   const [now, history] = [computed, main].map((list) => list.toSorted().join(', '));

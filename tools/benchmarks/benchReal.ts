@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { mean } from '../fidelity/stats.ts';
 import { measureIdle, measureLoad } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 import { measureSentinels } from './sentinelBenchmarks.ts';
@@ -131,10 +132,6 @@ export async function measureRealLoad(requests: number, nowMs: Clock): Promise<M
     }
     return rows;
   });
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
 /**

@@ -42,11 +42,8 @@ export function listForms(scene: Scene, node: NodeInfo): Record<string, () => Pr
   const lines = ['MASTER', 'REPLICAS', 'SENTINELS'].map((word) =>
     typed(`SENTINEL ${word} mymaster`),
   );
-  const replies = async (): Promise<string> => {
-    const texts = [];
-    for (const read of lines) texts.push(await read());
-    return texts.join('\n');
-  };
+  const replies = async (): Promise<string> =>
+    (await Array.fromAsync(lines, (read) => read())).join('\n');
   return { replies, ...common };
 }
 

@@ -32,8 +32,7 @@ async function compareOnce(harness: Harness, earlier: Checkout, row: string, tur
   const workers = [earlier, CURRENT, earlier].map((one) => harness.startWorker(one, WORKER, row));
   const costs: number[][] = [];
   for (let turn = 0; turn < WARM_UP + turns; turn++) {
-    const each = [];
-    for (const worker of workers) each.push(await worker.work());
+    const each = await Array.fromAsync(workers, (worker) => worker.work());
     if (turn >= WARM_UP) costs.push(each);
   }
   for (const worker of workers) worker.end();

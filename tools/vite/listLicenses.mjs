@@ -4,7 +4,6 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { groupBy } from '../../src/model/base/groupBy.ts';
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
 
@@ -59,8 +58,8 @@ function modulesOf(bundle) {
  * @param {readonly string[]} folders
  */
 function formatList(folders) {
-  const sections = groupBy(folders.map(readLicense), ({ text }) => text).map(
-    (packages) => `${packages.map(({ heading }) => heading).join('\n')}\n\n${packages[0].text}\n`,
+  const sections = [...Map.groupBy(folders.map(readLicense), ({ text }) => text)].map(
+    ([text, packages]) => `${packages.map(({ heading }) => heading).join('\n')}\n\n${text}\n`,
   );
   return ['# Licenses\n\nThe page bundles these packages:\n', ...sections].join('\n');
 }

@@ -119,6 +119,6 @@ export function toByteArray(bytes: string): Uint8Array<ArrayBuffer> {
   return array;
 }
 
-function toBinaryString(bytes: Uint8Array): string {
+export function toBinaryString(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 }

@@ -7,6 +7,7 @@ import * as timers from 'node:timers';
 import { runInNewContext } from 'node:vm';
 
 export const { setTimeout, clearTimeout, setInterval, setImmediate } = timers;
+export const sleep: (ms: number) => Promise<void> = timers.promises.setTimeout;
 
 /** Monotonic time in ms. */
 export const monotonicMs: () => number = performance.now.bind(performance);
@@ -17,10 +18,6 @@ export const wallMs = runInNewContext('Date.now') as () => number;
 /** Resolves after one round of the event loop, in which sockets are polled. */
 export function nextRound(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
-}
-
-export function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
 /** Resolves with the promise's value, or with null if it is still pending after `ms`. */

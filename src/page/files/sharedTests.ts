@@ -1,5 +1,5 @@
 /** Encodes a test as the URL fragment `test.<base64url of JSON>.<link of its two deployments>`. */
-import { fromBase64Url, toBase64Url } from '../../model/formats/runs/base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../model/base/base64.ts';
 import { damaged, parseJson } from '../../model/formats/runs/link.ts';
 import { readPairLink, writePairLink } from '../../model/formats/runs/pairLink.ts';
 import { Checker } from '../../model/formats/validation/Checker.ts';

@@ -81,7 +81,7 @@ export async function* readTar(file: Blob): AsyncGenerator<TarEntry> {
       size,
       mode,
       end,
-      read: () => collect(content),
+      read: () => Array.fromAsync(content as AsyncIterable<Bytes>),
     };
     content.resume();
   }
@@ -92,11 +92,7 @@ export async function writeTar(files: readonly UploadedFile[]): Promise<Blob> {
   const archive = pack();
   for (const { name, text } of files) archive.entry({ name }, toByteArray(text));
   archive.finalize();
-  return new Blob(await collect(archive), { type: 'application/x-tar' });
-}
-
-export async function collect(stream: AsyncIterable<unknown>): Promise<Bytes[]> {
-  const parts: Bytes[] = [];
-  for await (const part of stream) parts.push(part as Bytes);
-  return parts;
+  return new Blob(await Array.fromAsync(archive as AsyncIterable<Bytes>), {
+    type: 'application/x-tar',
+  });
 }

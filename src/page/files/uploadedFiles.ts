@@ -6,14 +6,14 @@ import { baseName } from '../../model/base/paths.ts';
 import { GIVEN_BYTES_MAX } from '../../model/protocol/limits.ts';
 import type { UploadedFile } from '../../model/protocol/WorldInput.ts';
 import { toBinaryText } from './binaryText.ts';
-import { collect, readTar, readUnpacked } from './tar.ts';
+import { readTar, readUnpacked } from './tar.ts';
 
 /**
  * Returns the files in a tar archive, or the file itself if it is not an archive. An oversized file
  * is read only until it exceeds the size limit. A damaged file is left for the node to reject.
  */
 export async function readUpload(file: File): Promise<readonly UploadedFile[]> {
-  const parts = await collect(readUnpacked(file, () => GIVEN_BYTES_MAX)).catch(async () => [
+  const parts = await Array.fromAsync(readUnpacked(file, () => GIVEN_BYTES_MAX)).catch(async () => [
     new Uint8Array(await file.slice(0, GIVEN_BYTES_MAX + 1).arrayBuffer()),
   ]);
   const text = parts.map(toBinaryText).join('');

@@ -1,7 +1,5 @@
 /** Converts the shell's patterns and POSIX regular expressions to the syntax of RE2. */
 
-import { escapeRegExp } from '../../model/base/escapeRegExp.ts';
-
 const CLASSES: Readonly<Record<string, string>> = {
   space: '\t-\r ',
   blank: '\t ',
@@ -39,12 +37,17 @@ function bracketSource(bracket: string, hasEscapes: boolean): string | null {
   return `[${negation === '!' && hasEscapes ? '^' : negation}${escaped}]`;
 }
 
+/** Escapes a literal for POSIX's extended syntax, which lacks the `\xNN` escapes of `RegExp.escape`. */
+export function escapePattern(text: string): string {
+  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
+}
+
 /** Converts a pattern such as `redis-[0-9]*`, or returns null if it is not supported. */
 export function globSource(pattern: string): string | null {
   const parts = (pattern.match(GLOB_PART) ?? []).map((part) => {
     if (part === '*' || part === '?') return part === '*' ? '.*' : '.';
     if (part === '\\') return null;
-    return /^\[./s.test(part) ? bracketSource(part, true) : escapeRegExp(part.at(-1) ?? '');
+    return /^\[./s.test(part) ? bracketSource(part, true) : escapePattern(part.at(-1) ?? '');
   });
   return parts.includes(null) ? null : parts.join('');
 }
@@ -57,7 +60,7 @@ export function globSource(pattern: string): string | null {
 export function posixSource(pattern: string, isExtended: boolean): string | null {
   const tokens = (pattern.match(POSIX_PART) ?? []).map((part) => {
     if (isExtended || !/^\\?[(){}+?|]/.test(part)) return part;
-    return part.startsWith('\\') ? part.replaceAll('\\', '') : escapeRegExp(part);
+    return part.startsWith('\\') ? part.replaceAll('\\', '') : escapePattern(part);
   });
   const parts = tokens.map((token, at) => {
     const [before = '(', after = ')'] = [tokens[at - 1], tokens[at + 1]];

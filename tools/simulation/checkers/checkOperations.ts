@@ -45,7 +45,7 @@ export function startOperationsChecker(): Checker {
 /** Whether an operation has reported a slot as open, and has not been repeated with success. */
 function hasUnfinishedMove(views: readonly OperationView[]): boolean {
   const latest = new Map(views.map((view) => [JSON.stringify(view.operation), view]));
-  return [...latest.values()].some(({ failure }) => REJECTED_MOVE.test(failure?.text ?? ''));
+  return latest.values().some(({ failure }) => REJECTED_MOVE.test(failure?.text ?? ''));
 }
 
 function wasDisturbed({ inputs, setup }: RecordedRun, sinceUs: number): boolean {

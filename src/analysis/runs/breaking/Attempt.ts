@@ -37,7 +37,7 @@ export interface Attempt {
 }
 
 /** An attempt with the result of its run. */
-export type FinishedAttempt = Attempt & TrialResult;
+export type AttemptRun = Attempt & TrialResult;
 
 /** What the faults depend on, apart from the program's steps. */
 export interface SearchTarget {

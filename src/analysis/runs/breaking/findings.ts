@@ -1,7 +1,7 @@
 /** What a search has found, and what it has covered. */
 import type { UnappliedSetting } from '../../../model/protocol/Application.ts';
 import type { ClientClass } from '../../../model/protocol/ProgramSteps.ts';
-import type { FinishedAttempt } from './Attempt.ts';
+import type { AttemptRun } from './Attempt.ts';
 import type { SearchRuns, ViolationSearch } from './searchViolation.ts';
 
 const PRECEDENCE = ['broken', 'error', 'temporary', 'unknown'] as const;
@@ -14,16 +14,16 @@ export interface SearchCoverage {
 }
 
 /** Returns the run that decides the result, unless nothing was found. */
-export function findDecidingTrial({ trials }: SearchRuns): FinishedAttempt | undefined {
+export function findDecidingTrial({ trials }: SearchRuns): AttemptRun | undefined {
   return PRECEDENCE.flatMap((wanted) => trials.filter(({ outcome }) => outcome === wanted))[0];
 }
 
 /** Returns the run that decides the result of resending, unless nothing was found or no command was resent. */
-export function findResendTrial({ resends }: ViolationSearch): FinishedAttempt | undefined {
+export function findResendTrial({ resends }: ViolationSearch): AttemptRun | undefined {
   return resends === null ? undefined : findDecidingTrial(resends);
 }
 
-export function findResender({ faults: [fault] }: FinishedAttempt): ClientClass {
+export function findResender({ faults: [fault] }: AttemptRun): ClientClass {
   return (fault !== undefined && 'step' in fault && fault.step.resender) || 'Redis';
 }
 

@@ -1,5 +1,5 @@
 /** Orders the runs of the search, so that likely bugs come first. */
-import type { Attempt, SearchTarget, FinishedAttempt } from './Attempt.ts';
+import type { Attempt, SearchTarget, AttemptRun } from './Attempt.ts';
 import { listDeploymentAttempts } from './deploymentAttempts.ts';
 import {
   listResendAttempts,
@@ -15,7 +15,7 @@ const EARLY_STEP_RUNS_MAX = 110;
 /** @param trial the run without faults */
 export function listFirstAttempts(
   target: SearchTarget,
-  { steps, application }: FinishedAttempt,
+  { steps, application }: AttemptRun,
 ): readonly Attempt[] {
   const atSteps = byRank(listStepAttempts(target, steps, application));
   const early = byRank([
@@ -30,7 +30,7 @@ export function listFirstAttempts(
 /** Adds a fault at each step that the first run did not take. New calls precede new paths to known calls. */
 export function listSecondAttempts(
   target: SearchTarget,
-  [first, ...others]: readonly FinishedAttempt[],
+  [first, ...others]: readonly AttemptRun[],
 ): readonly Attempt[] {
   const signatures = new Set(first?.steps.map(({ signature }) => signature));
   const places = first?.steps.map(placeOf) ?? [];
@@ -61,8 +61,8 @@ export function listSecondAttempts(
 
 /** Resends each step that a run without faults took. */
 export function listResends(
-  { application }: FinishedAttempt,
-  trials: readonly FinishedAttempt[],
+  { application }: AttemptRun,
+  trials: readonly AttemptRun[],
 ): readonly Attempt[] {
   const steps = trials.flatMap((trial) => (trial.faults.length === 0 ? trial.steps : []));
   const distinct = steps.filter(

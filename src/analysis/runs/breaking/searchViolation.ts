@@ -11,7 +11,7 @@ import type { TrialPlan, TrialResult } from '../../../model/protocol/Trial.ts';
 import type { TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { detectionMsOf, planRuns } from '../experiments/planRuns.ts';
 import { runJobs, STOPPED, type TrialWorkers } from '../experiments/Workers.ts';
-import { WATCH_US, type Attempt, type SearchTarget, type FinishedAttempt } from './Attempt.ts';
+import { WATCH_US, type Attempt, type SearchTarget, type AttemptRun } from './Attempt.ts';
 import { LONG_CATCH_UP_MS } from './finishApplication.ts';
 import { listFirstAttempts, listResends, listSecondAttempts } from './listAttempts.ts';
 
@@ -28,7 +28,7 @@ const WARM_US = 13 * SECOND_US;
 
 export interface SearchRuns {
   /** The finished runs in order. Only the last can be `broken`. */
-  readonly trials: readonly FinishedAttempt[];
+  readonly trials: readonly AttemptRun[];
   readonly planned: number;
   /** The number of runs that the bound has left out. */
   readonly omitted: number;
@@ -62,7 +62,7 @@ export async function searchViolation(
   ): Promise<boolean> => {
     const { trials, planned, omitted } = areResends ? NO_RUNS : search;
     const jobs = listJobs(attempts.slice(0, runsMax), planned);
-    const answered = new Map<number, FinishedAttempt>();
+    const answered = new Map<number, AttemptRun>();
     let runs: SearchRuns = {
       trials,
       planned: planned + jobs.length,
@@ -124,7 +124,7 @@ function createSearch(setup: RunSetup, before: readonly TimedInput[]): Violation
 }
 
 /** A run whose requests the search ended before their first record says nothing about the program. */
-function toTrial(attempt: Attempt, result: TrialResult): FinishedAttempt {
+function toTrial(attempt: Attempt, result: TrialResult): AttemptRun {
   const isTooShort =
     WATCH_US[attempt.watch] < WATCH_US.usual &&
     result.outcome === 'unknown' &&
@@ -133,7 +133,7 @@ function toTrial(attempt: Attempt, result: TrialResult): FinishedAttempt {
 }
 
 /** Appends the answered runs that directly follow the last one. */
-function withTrials(runs: SearchRuns, answered: ReadonlyMap<number, FinishedAttempt>): SearchRuns {
+function withTrials(runs: SearchRuns, answered: ReadonlyMap<number, AttemptRun>): SearchRuns {
   const next = answered.get(runs.trials.length);
   return next && !isBroken(runs)
     ? withTrials({ ...runs, trials: [...runs.trials, next] }, answered)

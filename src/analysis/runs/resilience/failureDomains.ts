@@ -106,10 +106,7 @@ function groups(
   nodes: readonly NodeIndex[],
   keyOf: (node: NodeIndex) => number | string | undefined,
 ): readonly (readonly NodeIndex[])[] {
-  const found = new Map<number | string, NodeIndex[]>();
-  for (const node of nodes) {
-    const key = keyOf(node);
-    if (key !== undefined) found.set(key, [...(found.get(key) ?? []), node]);
-  }
+  const found = Map.groupBy(nodes, keyOf);
+  found.delete(undefined);
   return [...found.values()];
 }

@@ -44,7 +44,7 @@ export function harmsIn(
       kind: 'restartSplitBrain',
       nodes: old && service ? rivalsIn(presentSetup(setup, now), old, service) : [],
     },
-    { kind: 'noRejoin', nodes: [...members].filter((node) => !back.has(node)) },
+    { kind: 'noRejoin', nodes: [...members.difference(back)] },
     { kind: 'rolloutStuck', nodes: rollouts.at(-1)?.waitsFor ?? [] },
   ];
   return [

@@ -46,11 +46,7 @@ export class Repeater {
     this.#host = host;
   }
 
-  /**
-   * Returns the time from `originUs` until the deployment is stable or the run reaches its time limit.
-   *
-   * @param originUs the time at which two compared runs are aligned, usually that of the first fault
-   */
+  /** Returns the time from `originUs`, usually the first fault, until the deployment is stable or the time limit ends the run. */
   async lengthUs(originUs: number): Promise<number> {
     return Math.max(0, (await this.#end(originUs)).endUs - originUs);
   }

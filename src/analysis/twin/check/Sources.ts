@@ -34,7 +34,7 @@ export class Sources {
   /** The names of the files, without the servers. */
   get files(): readonly string[] {
     const all = new Set(this.texts.map(([source]) => source));
-    return [...all].filter((source) => !this.servers.has(source));
+    return [...all.difference(this.servers)];
   }
 
   /** @param source a file's name, or a server's `host:port` */

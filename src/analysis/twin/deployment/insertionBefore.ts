@@ -1,5 +1,3 @@
-import { escapeRegExp } from '../../../model/base/escapeRegExp.ts';
-
 export interface Insertion {
   readonly index: number;
   readonly text: string;
@@ -13,7 +11,7 @@ export interface Insertion {
  */
 export function insertionBefore(area: string, option: string, directive: string): Insertion | null {
   const pattern = new RegExp(
-    String.raw`(?<![^\s"'[(,])--${escapeRegExp(option)}(?![^\s"',\]])`,
+    String.raw`(?<![^\s"'[(,])--${RegExp.escape(option)}(?![^\s"',\]])`,
     'gi',
   );
   for (const { index, 0: found } of area.matchAll(pattern)) {

@@ -1,5 +1,4 @@
 /** Proposes edits of the user's files. A caller reads and simulates the edited files before it calls one tested. */
-import { escapeRegExp } from '../../../model/base/escapeRegExp.ts';
 import { isShortDownAfter, PROPOSED_DOWN_AFTER_MS } from '../texts/failoverSettings.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { MASTERS_MIN } from './assemble/clusters.ts';
@@ -62,11 +61,11 @@ function setValue({ texts }: Editable, line: DirectiveLine, value: string | numb
   if (line.text.length > EDITED_LENGTH_MAX) return null;
   const words = wordsOf(line);
   const option = words[Number(words[0] === 'sentinel')] ?? '';
-  const old = escapeRegExp(words.at(-1) ?? '');
+  const old = RegExp.escape(words.at(-1) ?? '');
   const variable = String.raw`\$\{[^}]*\}|\$\w+`;
   const skipped = words[0] === 'sentinel' ? words.length - 3 : 0;
   const pattern = new RegExp(
-    String.raw`(?<=${escapeRegExp(option)}(?: +\S+){${skipped}}(?:["',\s=]|-\s)+)(?:${old}|${variable})(?![\w.])`,
+    String.raw`(?<=${RegExp.escape(option)}(?: +\S+){${skipped}}(?:["',\s=]|-\s)+)(?:${old}|${variable})(?![\w.])`,
     'i',
   );
   const [from, area] = areaOf(texts.get(line.at.file) ?? '', line.at.line);

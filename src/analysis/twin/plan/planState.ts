@@ -50,7 +50,7 @@ export function planState(
     const login = isUnsynced({ linkFault }) ? UNSYNCED_LOGIN : {};
     return { linkFault, config: { ...server.config, ...login } };
   });
-  if ([...faults.values()].some((linkFault) => isUnsynced({ linkFault })))
+  if (faults.values().some((linkFault) => isUnsynced({ linkFault })))
     assumed.push(fact('assumeUnsynced'));
   return { config, layout };
 }

@@ -1,5 +1,5 @@
 /** Marks the passwords that only the structure of a YAML document shows. */
-import { fromBase64 } from '../../../model/formats/fromBase64.ts';
+import { fromBase64 } from '../../../model/base/base64.ts';
 import type { Tree } from '../../../model/formats/yaml/Tree.ts';
 import type { Secrets } from '../../../model/formats/secrets/Secrets.ts';
 

@@ -1,7 +1,7 @@
 /** The programs that select parts of their input. Any other option, or an unknown input, gives an unknown output. */
 import { optionOf, withOptions, type Options } from '../../../simulator/shell/options.ts';
 import { Pattern } from '../../../simulator/shell/Pattern.ts';
-import { escapeRegExp } from '../../../model/base/escapeRegExp.ts';
+import { escapePattern } from '../../../simulator/shell/patterns.ts';
 import type { Steps } from '../../../simulator/shell/Steps.ts';
 import {
   cutLine,
@@ -86,7 +86,7 @@ function grep(syntax: string): TwinProgram {
 function patternOf(given: string, has: (flag: string) => boolean, steps: Steps): Pattern | null {
   if (given.includes('\n') || (has('w') && !/^\w(?:[\w .:-]*\w)?$/.test(given))) return null;
   const isExtended = has('E') || has('F') || has('P');
-  const source = has('F') ? escapeRegExp(given) : given;
+  const source = has('F') ? escapePattern(given) : given;
   if ((has('x') && /[|^$]/.test(source)) || (has('w') && source.includes('.') && has('x')))
     return null;
   const whole = has('x') ? `^${source}$` : has('w') ? String.raw`\b${source}\b` : source;

@@ -16,7 +16,6 @@ import { maskLesson } from '../../../model/formats/secrets/withPlaceholders.ts';
 import { countActions } from '../challenges/allowedActions.ts';
 import { opensAtUs } from '../challenges/challengeRuns.ts';
 import { cellOf, judgeWork, type WorkCell, type ReplayOf, type WorkProblem } from './judgeWork.ts';
-import { groupBy } from '../../../model/base/groupBy.ts';
 
 export interface Submission {
   /** The file's name or the paste's number, and the position there. */
@@ -97,8 +96,8 @@ export function buildClassTable(
     else return true;
     return false;
   });
-  const students = groupBy(accepted, ({ result }) => normalizeName(result.name));
-  const rows = students.map((own) => rowOf(own, lessons, replayOf, leftOut));
+  const students = Map.groupBy(accepted, ({ result }) => normalizeName(result.name));
+  const rows = Array.from(students.values(), (own) => rowOf(own, lessons, replayOf, leftOut));
   const names =
     shown?.assignment?.exercises ?? new Set(rows.flatMap(({ cells }) => [...cells.keys()]));
   const columns = [...names].map((name) => ({
@@ -113,8 +112,8 @@ const COLLATOR = new Intl.Collator(undefined, { numeric: true });
 
 function groupsOf(valid: readonly Valid[]): readonly Group[] {
   const assignments = valid.map(({ result }) => result.assignment);
-  return groupBy(assignments, keyOf)
-    .map((all) => ({ key: keyOf(all[0]), assignment: all[0], results: all.length }))
+  return [...Map.groupBy(assignments, keyOf)]
+    .map(([key, all]) => ({ key, assignment: all[0] ?? null, results: all.length }))
     .toSorted((a, b) => b.results - a.results);
 }
 
@@ -149,12 +148,12 @@ function isCurrent(lesson: Lesson, lessons: readonly Lesson[]): boolean {
 
 /** Takes each exercise from the student's latest result that has it. */
 function rowOf(
-  own: NonEmpty<Valid>,
+  own: readonly Valid[],
   lessons: readonly Lesson[],
   replayOf: ReplayOf,
   leftOut: Remark[],
 ): StudentRow {
-  const [latest = own[0], ...earlier] = own.toSorted(
+  const [latest = own[0] as Valid, ...earlier] = own.toSorted(
     (a, b) => b.result.copiedAtS - a.result.copiedAtS,
   );
   const cells = new Map<string, WorkCell>();
@@ -231,7 +230,8 @@ function withSameActions(rows: readonly StudentRow[]): readonly StudentRow[] {
       return isTimed ? [{ row, exercise: work.exercise, solution }] : [];
     }),
   );
-  const notes = groupBy(timed, ({ exercise, solution }) => JSON.stringify([exercise, solution]))
+  const alike = Map.groupBy(timed, (one) => JSON.stringify([one.exercise, one.solution]));
+  const notes = [...alike.values()]
     .filter((same) => same.length > 1)
     .flatMap((same) =>
       same.map(({ row, exercise }, at): Remark => {
@@ -253,5 +253,3 @@ function remarkOn(
 ): Remark {
   return { reason, student: read.ok ? read.value.name : label, source, exercise, detail };
 }
-
-type NonEmpty<T> = readonly [T, ...T[]];

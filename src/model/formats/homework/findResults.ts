@@ -4,7 +4,7 @@
  * letters or digits, and then ignores every other character.
  */
 import { decodeText } from '../decodeText.ts';
-import { fromBase64Url } from '../runs/base64Url.ts';
+import { fromBase64Url } from '../../base/base64.ts';
 
 export const LABEL = 'Slotscope result of';
 export const MARK = 'SLOTSCOPE-RESULT';

@@ -3,7 +3,7 @@
  * punctuation (`_x_` becomes italic, and `--` a dash), so the text contains none.
  */
 import { fnv1a } from '../../base/fnv.ts';
-import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../base/base64.ts';
 
 /** Each of these characters of base64url is written as `Z` and its index here. */
 const ESCAPED = '-_Z';

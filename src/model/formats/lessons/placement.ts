@@ -44,7 +44,7 @@ export function faultsForPlacement(faults: readonly string[], setup: RunSetup): 
     const listed = line
       .replaceAll(/(?:,? and |, ?)site[ -]?(\d+)\b/gi, (all, site) => (isEmpty(site) ? '' : all))
       .replaceAll(/\bsite[ -]?(\d+)(?:,? and |, ?)/gi, (all, site) => (isEmpty(site) ? '' : all));
-    if ([...listed.matchAll(SITE)].some(([, site]) => isEmpty(site))) return [];
+    if (listed.matchAll(SITE).some(([, site]) => isEmpty(site))) return [];
     // A deployment whose nodes are all in the first site has no sites at all.
     if (setup.network.sites !== undefined) return listed;
     return listed.replace(/\blose (?=site)/i, 'power off ').replaceAll(SITE, 'all');

@@ -7,7 +7,7 @@ import { APPLICATION_LIMITS } from '../../protocol/Application.ts';
 import { withApplication } from '../settings/applicationSettings.ts';
 import { isRecord } from '../../base/isRecord.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
-import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../base/base64.ts';
 import { Checker } from '../validation/Checker.ts';
 import { laterVersion, readSetup } from '../runs/packedRun.ts';
 import { packSetup, unpackSetup } from '../runs/packedSetup.ts';

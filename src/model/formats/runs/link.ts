@@ -9,7 +9,7 @@ import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Codec } from './Codec.ts';
-import { fromBase64Url, toBase64Url } from './base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../base/base64.ts';
 import {
   laterVersion,
   packRun,

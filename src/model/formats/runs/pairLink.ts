@@ -9,7 +9,7 @@ import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { reading, unwrapOrThrow } from '../InputError.ts';
 import { Checker } from '../validation/Checker.ts';
 import { checkInputs } from '../validation/checkInput.ts';
-import { fromBase64Url, toBase64Url } from './base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../base/base64.ts';
 import { damaged, LINK_CHARS_MAX, parseJson } from './link.ts';
 import { laterVersion, readSetup } from './packedRun.ts';
 import { migrateSetup } from './migrateSetup.ts';

@@ -59,9 +59,7 @@ export function passwordHider(
 
 /** Returns a pattern that matches the longest possible one of these texts. */
 export function anyOf(texts: readonly string[]): string {
-  const literals = texts
-    .toSorted((a, b) => b.length - a.length)
-    .map((text) => text.replaceAll(/[^\w\s]/g, '\\$&'));
+  const literals = texts.toSorted((a, b) => b.length - a.length).map((text) => RegExp.escape(text));
   return `(?:${literals.join('|') || '(?!)'})`;
 }
 

@@ -3,7 +3,6 @@
  * and it records whether it was read, so that no key is passed over in silence.
  */
 import type { Place, PlacedText } from './Place.ts';
-import { escapeRegExp } from '../../base/escapeRegExp.ts';
 import type { Budget } from './Budget.ts';
 
 /** The position of a value in the text of its file, as offsets. */
@@ -181,7 +180,7 @@ export class Tree {
     if (paths === undefined) this.#isIgnored = true;
     for (const path of paths?.trim().split(/\s+/) ?? []) {
       const [first = '', ...rest] = path.split('.');
-      const pattern = new RegExp(`^${escapeRegExp(first).replaceAll('\\*', '.*')}$`, 's');
+      const pattern = new RegExp(`^${RegExp.escape(first).replaceAll('\\*', '.*')}$`, 's');
       for (const [key] of this.entries)
         if (pattern.test(key))
           this.child(key).ignore(rest.length === 0 ? undefined : rest.join('.'));

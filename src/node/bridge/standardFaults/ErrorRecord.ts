@@ -28,7 +28,7 @@ export class ErrorRecord {
   private readonly errors = new Map<string, LastError>();
 
   get hasMissingScript(): boolean {
-    return [...this.errors.values()].some(({ code }) => code === 'NOSCRIPT');
+    return this.errors.values().some(({ code }) => code === 'NOSCRIPT');
   }
 
   /** @param interrupted an earlier attempt whose connection closed */

@@ -68,9 +68,7 @@ export class OldMasterClients implements CommandListener {
 
   /** Whether some open connection has sent a straggler's command to another node. */
   isTakenUp({ signatures }: Straggler): boolean {
-    return [...this.takenUp.values()].some((known) =>
-      [...signatures].some((one) => known.has(one)),
-    );
+    return [...this.takenUp.values()].some((known) => !known.isDisjointFrom(signatures));
   }
 
   /** Whether a command shows that a connection is new to its work, and continues that of a straggler. */

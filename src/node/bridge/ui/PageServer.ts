@@ -191,12 +191,8 @@ export class PageServer {
 
   /** Takes the host only from the Host header, even if the path looks like `//localhost/`. */
   private urlOf({ headers, url = '' }: IncomingMessage): URL | null {
-    const base = `http://${headers.host ?? ''}`;
-    try {
-      return url.startsWith('/') ? new URL(new URL(base).origin + url) : null;
-    } catch {
-      return null;
-    }
+    const base = URL.parse(`http://${headers.host ?? ''}`);
+    return base && url.startsWith('/') ? URL.parse(base.origin + url) : null;
   }
 }
 

@@ -1,5 +1,5 @@
 /** `slotscope try --application FILE`: searches for faults that break the program's rule. */
-import type { FinishedAttempt } from '../../../analysis/runs/breaking/Attempt.ts';
+import type { AttemptRun } from '../../../analysis/runs/breaking/Attempt.ts';
 import { findDecidingTrial } from '../../../analysis/runs/breaking/findings.ts';
 import {
   type SearchRuns,
@@ -77,7 +77,7 @@ function hideInTrials<Report>(report: Report, hide: (text: string) => string): R
   return mapTexts(report, (text, key) => (key === 'link' ? text : hide(text)));
 }
 
-async function linkToTrial(real: RunSetup, trial: FinishedAttempt): Promise<string | null> {
+async function linkToTrial(real: RunSetup, trial: AttemptRun): Promise<string | null> {
   const run = { setup: real, inputs: trial.inputs, atUs: trial.atUs };
   const { setup, inputs, atUs } = new Placeholders(findPasswords(run)).inData(run);
   await loadQuickJsInNode();

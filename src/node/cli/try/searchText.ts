@@ -1,5 +1,5 @@
 /** Formats the result of a search as text or JSON. */
-import type { FinishedAttempt } from '../../../analysis/runs/breaking/Attempt.ts';
+import type { AttemptRun } from '../../../analysis/runs/breaking/Attempt.ts';
 import {
   findResender,
   listUnapplied,
@@ -30,7 +30,7 @@ import { nameDeployment, summarizeDeployment } from './searchedDeployment.ts';
 
 export interface TrialFinding {
   /** The run that decides the result. */
-  readonly trial: FinishedAttempt | undefined;
+  readonly trial: AttemptRun | undefined;
   readonly result: TrialOutcome;
   readonly link: string | null;
 }
@@ -79,7 +79,7 @@ export function searchText(t: T, report: SearchReport): string {
 function evidenceTable(
   t: T,
   search: ViolationSearch,
-  trial: FinishedAttempt | undefined,
+  trial: AttemptRun | undefined,
 ): readonly string[] {
   const rows = listEvidence(t, search, trial).map((row) =>
     COLUMNS.map((name) =>
@@ -122,7 +122,7 @@ export function searchJson(t: T, report: SearchReport): string {
 function violationJson(
   t: T,
   search: ViolationSearch,
-  trial: FinishedAttempt | undefined,
+  trial: AttemptRun | undefined,
 ): object | null {
   const [violation] = trial?.application.violations ?? [];
   if (violation === undefined) return null;
@@ -133,7 +133,7 @@ function violationJson(
 function runsJson(
   t: T,
   { setup }: ViolationSearch,
-  trials: readonly FinishedAttempt[],
+  trials: readonly AttemptRun[],
 ): readonly object[] {
   return trials.map((one) => ({ faults: describeFaults(t, setup, one), result: one.outcome }));
 }
@@ -159,7 +159,7 @@ function listSentences(t: T, { search, trial, result }: SearchReport): readonly 
 function listEvidence(
   t: T,
   search: ViolationSearch,
-  trial: FinishedAttempt | undefined,
+  trial: AttemptRun | undefined,
 ): readonly EvidenceRow[] {
   return (trial?.application.violations[0]?.requests ?? [])
     .flatMap((request) =>

@@ -26,11 +26,7 @@ export interface EmbedEnvironment {
 /** Returns the parent page's origin, or null if there is no parent or its origin is unknown. */
 export function parentOrigin(search: string, referrer: string): string | null {
   const named = new URLSearchParams(search).get('origin') ?? referrer;
-  try {
-    return new URL(named).origin;
-  } catch {
-    return null;
-  }
+  return URL.parse(named)?.origin ?? null;
 }
 
 /**

@@ -42,7 +42,7 @@ export function serviceSpans(
   const { availability, deployment, unsafeTimes, nowUs } = summary;
   const isOwn = ({ shard }: { readonly shard: number }): boolean => shards.has(shard);
   // A summary does not say when a shard lost its slots, so none of its past counts as served.
-  const knownFromUs = [...usedShards(summary)].some((shard) => shards.has(shard))
+  const knownFromUs = !usedShards(summary).isDisjointFrom(shards)
     ? Math.max(availability.completeFromUs, unsafeTimes.completeFromUs)
     : Infinity;
   const startups = availability.startupEndUs.filter((_, shard) => shards.has(shard));

@@ -55,12 +55,9 @@ export class NodeFields {
 
   /** The running replicas of each master. */
   followers(): ReadonlyMap<number, readonly number[]> {
-    const followers = new Map<number, number[]>();
-    for (const node of this.all) {
-      if (this.isOut(node) || this.read(node, NodeField.role) !== NodeRole.replica) continue;
-      const master = this.read(node, NodeField.master);
-      if (followers.get(master)?.push(node) === undefined) followers.set(master, [node]);
-    }
-    return followers;
+    const replicas = this.all.filter(
+      (node) => !this.isOut(node) && this.read(node, NodeField.role) === NodeRole.replica,
+    );
+    return Map.groupBy(replicas, (node) => this.read(node, NodeField.master));
   }
 }

@@ -38,13 +38,7 @@ export function slotRuns(owners: ArrayLike<number>): SlotRun[] {
 
 /** Groups slot ranges by owner, in node order, with unassigned slots last. */
 export function slotOwners(runs: readonly SlotRun[]): SlotOwner[] {
-  const byOwner = new Map<number, SlotRun[]>();
-  for (const run of runs) {
-    const list = byOwner.get(run.owner);
-    if (list === undefined) byOwner.set(run.owner, [run]);
-    else list.push(run);
-  }
-  return [...byOwner]
+  return [...Map.groupBy(runs, ({ owner }) => owner)]
     .map(([owner, list]) => ({
       owner,
       runs: list,

@@ -6,11 +6,7 @@ import { createNameDecoder, type NameEncoding } from './nameEncodings.ts';
 /** A few GBK names, such as that of `目录`, are also valid UTF-8. */
 const ALSO_GBK = /^(?:[\xC2-\xDF][\xA1-\xBF])+$/;
 
-/**
- * Asks the user for the encoding of an archive's paths, unless they are UTF-8. Returns null if the user cancels.
- *
- * @param paths binary strings
- */
+/** Asks the user for the encoding of these binary strings, unless they are UTF-8. Returns null if the user cancels. */
 export async function chooseNameDecoder(
   archive: string,
   paths: readonly string[],

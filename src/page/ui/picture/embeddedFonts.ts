@@ -1,4 +1,5 @@
 /** Embeds the page's fonts in an exported image, because an SVG image cannot load other files. */
+import { toBinaryString } from '../../../model/base/utf8.ts';
 import { FONT_FAMILY, FONT_FILES } from '../fonts.ts';
 import { tag } from '../../../model/base/svgMarkup.ts';
 
@@ -16,8 +17,7 @@ export async function embeddedFonts(): Promise<string> {
 async function fontFaceRule(weight: string, url: string): Promise<string> {
   const response = await fetch(url);
   if (!response.ok) return '';
-  const bytes = new Uint8Array(await response.arrayBuffer());
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join(''));
+  const base64 = btoa(toBinaryString(await response.bytes()));
   const source = `url(data:font/woff2;base64,${base64})`;
   return `@font-face{font-family:${FONT_FAMILY};font-weight:${weight};src:${source}}`;
 }

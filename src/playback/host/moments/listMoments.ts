@@ -5,7 +5,6 @@ import type { Moment, MomentPart } from '../../../model/protocol/moments/Moment.
 import type { TypedCommand } from '../../../model/protocol/TypedData.ts';
 import type { ConsoleLog } from '../ConsoleLog.ts';
 import type { Note, Unnumbered } from './Note.ts';
-import { groupBy } from '../../../model/base/groupBy.ts';
 
 const START: Unnumbered = { kind: 'start', subject: '', atUs: 0, nodes: [] };
 const LINE_CHARS_MAX = 200;
@@ -17,13 +16,11 @@ export function listMoments(
   console: ConsoleLog,
   redact: Redact,
 ): readonly Moment[] {
-  const groups = new Map<unknown, Note[]>();
-  for (const note of notes) {
-    if (note.moment === undefined) continue;
-    const { input, kind, node, atUs } = note;
-    const key = input?.[1] ?? (kind === 'loss' ? `${node} ${atUs}` : note);
-    if (!groups.get(key)?.push(note)) groups.set(key, [note]);
-  }
+  const shown = notes.filter(({ moment }) => moment !== undefined);
+  const groups = Map.groupBy(
+    shown,
+    (note) => note.input?.[1] ?? (note.kind === 'loss' ? `${note.node} ${note.atUs}` : note),
+  );
   const prompts = notes.filter(({ kind }) => kind === 'prompt');
   const joined = [...groups.values()].flatMap(
     (group) => join(group, prompts, console, redact) ?? [],
@@ -81,8 +78,8 @@ function join(
 }
 
 function joinByType(parts: readonly Unnumbered[]): readonly MomentPart[] {
-  return groupBy(parts, ({ inputs }) => inputs?.[0]?.type).map((same) => ({
-    kind: same[0].kind,
+  return Array.from(Map.groupBy(parts, ({ inputs }) => inputs?.[0]?.type).values(), (same) => ({
+    kind: (same[0] as Unnumbered).kind,
     nodes: [...new Set(same.flatMap(({ nodes }) => nodes))],
     inputs: same.flatMap(({ inputs = [] }) => inputs),
   }));

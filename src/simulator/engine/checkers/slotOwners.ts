@@ -11,12 +11,11 @@ import { broken, excepted, type Finding } from './Finding.ts';
 import { members, nameOf, type CheckedMember } from './members.ts';
 
 export function checkSlotOwners(world: World): Finding[] {
-  const byEpoch = new Map<number, CheckedMember[]>();
-  for (const member of members(world)) {
-    const cell = cellOf(world.bus, member.process, member.column);
-    if (member.master >= 0 || world.bus.numSlots[cell] === 0) continue;
-    byEpoch.set(member.configEpoch, [...(byEpoch.get(member.configEpoch) ?? []), member]);
-  }
+  const owners = members(world).filter(
+    ({ master, process, column }) =>
+      master < 0 && world.bus.numSlots[cellOf(world.bus, process, column)] !== 0,
+  );
+  const byEpoch = Map.groupBy(owners, ({ configEpoch }) => configEpoch);
   const findings: Finding[] = [];
   for (const [epoch, masters] of byEpoch) {
     for (let i = 0; i < masters.length; i++) {

@@ -11,7 +11,6 @@ import {
 import { lengthUs } from '../../../model/protocol/failover/outages.ts';
 import type { OutagePeriod } from './AvailabilityState.ts';
 import { joinPeriods } from './outages.ts';
-import { groupBy } from '../../../model/base/groupBy.ts';
 
 /** Instances share an outage if their retries make it differ by at most this share, and this time. */
 const SHARED_SHARE = 0.1;
@@ -41,7 +40,7 @@ export function listOutages(
       .filter((outage) => instance < count || instance < countDuring(outage))
       .map((outage) => ({ outage, instances: [instance] })),
   );
-  return groupBy(all.flat(), ({ outage }) => outage.shard)
+  return [...Map.groupBy(all.flat(), ({ outage }) => outage.shard).values()]
     .flatMap(shareOutages)
     .map(({ outage, instances }) => {
       const isOfAll = instances.length >= (most === count ? count : countDuring(outage));

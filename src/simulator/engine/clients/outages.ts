@@ -10,7 +10,6 @@ import {
   type OutageReason,
 } from '../../../model/protocol/Availability.ts';
 import type { AvailabilityState, OutagePeriod } from './AvailabilityState.ts';
-import { groupBy } from '../../../model/base/groupBy.ts';
 
 /** The number of finished periods that a run keeps, in addition to `PERIODS_PER_SHARD` for each shard. */
 const PERIODS_MAX = 1_024;
@@ -115,7 +114,7 @@ export function keepPeriod(state: AvailabilityState, period: OutagePeriod): void
   const limit = PERIODS_MAX + PERIODS_PER_SHARD * state.shards.length;
   if (state.ended.push(period) <= limit) return;
   // The latest run of a shard may be the beginning of an ongoing outage.
-  const weighed = groupBy(state.ended, ownersOf).flatMap((periods) =>
+  const weighed = [...Map.groupBy(state.ended, ownersOf).values()].flatMap((periods) =>
     runsOf(periods).map((run, at, runs) => ({
       run,
       weight: runs[at + 1]?.shard === run.shard ? run.toUs - run.fromUs : Number.MAX_SAFE_INTEGER,

@@ -30,7 +30,7 @@ export class ClusterSnapshot implements ElectionFacts {
   /**
    * Running nodes, grouped by the master that they are configured to replicate from (-1 for none).
    */
-  readonly followers = new Map<NodeIndex, NodeIndex[]>();
+  readonly followers: ReadonlyMap<NodeIndex, readonly NodeIndex[]>;
   private knownOwners: ReadonlySet<NodeIndex> | undefined;
 
   constructor(world: World) {
@@ -47,10 +47,7 @@ export class ClusterSnapshot implements ElectionFacts {
     });
     for (const cluster of this.clusters)
       if (cluster !== null) countUp(this.timeoutsMs, cluster.nodeTimeoutMs);
-    for (const node of this.running) {
-      const master = masterNodeOf(world, node);
-      if (this.followers.get(master)?.push(node) === undefined) this.followers.set(master, [node]);
-    }
+    this.followers = Map.groupBy(this.running, (node) => masterNodeOf(world, node));
   }
 
   /**

@@ -108,9 +108,7 @@ function* plan({ members, options }: OperatorSession, count: number): OperatorPr
 
 /** Interleaves the nodes, taking one from each machine in turn. */
 function takeInTurn(members: readonly OperatorMember[]): OperatorMember[] {
-  const machines = new Map<string, OperatorMember[]>();
-  for (const member of members)
-    machines.set(member.ip, [...(machines.get(member.ip) ?? []), member]);
+  const machines = Map.groupBy(members, ({ ip }) => ip);
   const inTurn: OperatorMember[] = [];
   for (let round = 0; inTurn.length < members.length; round++)
     for (const those of machines.values()) inTurn.push(...those.slice(round, round + 1));

@@ -52,11 +52,7 @@ function verdict(points: number): string {
 }
 
 function score(members: readonly OperatorMember[]): Score {
-  const groups = new Map<string, OperatorMember[]>();
-  for (const member of members) {
-    const key = `${member.ip} ${member.follows ?? member.id}`;
-    groups.set(key, [...(groups.get(key) ?? []), member]);
-  }
+  const groups = Map.groupBy(members, ({ ip, follows, id }) => `${ip} ${follows ?? id}`);
   let points = 0;
   const offenders: OperatorMember[] = [];
   for (const group of groups.values()) {

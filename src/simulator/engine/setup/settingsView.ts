@@ -74,13 +74,8 @@ function directiveViews(world: World, servers: readonly NodeValues[]): readonly 
 }
 
 function groupByValue(all: readonly NodeValues[], name: string): readonly SettingValue[] {
-  const groups = new Map<string, Set<number>>();
-  for (const { node, values } of all) {
-    const value = values.get(name) ?? '';
-    groups.set(value, (groups.get(value) ?? new Set<number>()).add(node));
-  }
-  return [...groups]
-    .map(([value, nodes]) => ({ value, nodes: [...nodes] }))
+  return [...Map.groupBy(all, ({ values }) => values.get(name) ?? '')]
+    .map(([value, same]) => ({ value, nodes: [...new Set(same.map(({ node }) => node))] }))
     .toSorted((a, b) => b.nodes.length - a.nodes.length);
 }
 

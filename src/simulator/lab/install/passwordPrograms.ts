@@ -1,4 +1,5 @@
 /** `openssl rand`, `base64` and `fold`, with which tutorials generate and encode passwords. */
+import { fromBase64, toBase64 } from '../../../model/base/base64.ts';
 import { nextHex, randomStream } from '../../../model/base/random.ts';
 import { toBytes, toText } from '../../../model/base/utf8.ts';
 import { Failure, Unsupported } from '../../shell/Failure.ts';
@@ -12,7 +13,6 @@ import { joinLines } from '../../shell/text/lines.ts';
 import { worldOf } from '../TerminalsState.ts';
 import { withAnyOptions } from './skipping.ts';
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const BASE64_GROUP = /^[\w+/]{2}(?:[\w+/]{2}|[\w+/]=|==)$/;
 const RANDOM_BYTES_MAX = 1_048_576;
 
@@ -22,27 +22,9 @@ function chunksOf(text: string, length: number): readonly string[] {
   );
 }
 
-function encodeGroup(bytes: string): string {
-  const bits = (bytes.charCodeAt(0) << 16) | (bytes.charCodeAt(1) << 8) | bytes.charCodeAt(2);
-  const digits = [18, 12, 6, 0].map((shift) => ALPHABET.charAt((bits >> shift) & 63));
-  return digits
-    .slice(0, bytes.length + 1)
-    .join('')
-    .padEnd(4, '=');
-}
-
-function decodeGroup(group: string): string {
-  const bits = [0, 1, 2, 3].reduce(
-    (sum, at) => sum * 64 + Math.max(0, ALPHABET.indexOf(group.charAt(at))),
-    0,
-  );
-  const bytes = String.fromCharCode(bits >> 16, (bits >> 8) & 255, bits & 255);
-  return bytes.slice(0, group.replaceAll('=', '').length - 1);
-}
-
 /** @param width the length of a line, or 0 for one line without a line feed */
 function encodeBase64(bytes: string, width: number): string {
-  const text = chunksOf(bytes, 3).map(encodeGroup).join('');
+  const text = toBase64(bytes);
   return width === 0 ? text : joinLines(chunksOf(text, width));
 }
 
@@ -83,14 +65,8 @@ const base64 = command('d|decode w|wrap=', function* (call, options) {
   if (!options.given.has('d')) return yield* print(encodeBase64(toBytes(text), width));
   const groups = chunksOf(text.replaceAll('\n', ''), 4);
   const invalid = groups.findIndex((group) => !BASE64_GROUP.test(group) || group.includes('_'));
-  yield* print(
-    toText(
-      groups
-        .slice(0, invalid < 0 ? undefined : invalid)
-        .map(decodeGroup)
-        .join(''),
-    ),
-  );
+  const valid = invalid < 0 ? groups : groups.slice(0, invalid);
+  yield* print(toText(valid.map(fromBase64).join('')));
   if (invalid >= 0) throw new Failure('invalid input');
   return 0;
 });

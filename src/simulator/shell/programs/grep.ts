@@ -3,7 +3,7 @@ import { hasRawBytes } from '../../../model/base/utf8.ts';
 import { optionOf, type Options } from '../options.ts';
 import { resolvePath } from '../paths.ts';
 import { Pattern } from '../Pattern.ts';
-import { escapeRegExp } from '../../../model/base/escapeRegExp.ts';
+import { escapePattern } from '../patterns.ts';
 import { isLink, walkFiles } from '../system/files.ts';
 import type { FileSystem } from '../system/Platform.ts';
 import { print, printError, systemCall } from '../system/ProcessContext.ts';
@@ -82,7 +82,7 @@ function compile(
 ): Pattern {
   const isFixed = given.has('F') || name === 'fgrep';
   const isExtended = isFixed || given.has('E') || name === 'egrep';
-  const source = (isFixed ? sources.map(escapeRegExp) : sources).join(
+  const source = (isFixed ? sources.map(escapePattern) : sources).join(
     isExtended || given.has('P') ? '|' : '\\|',
   );
   return given.has('P')

@@ -1,5 +1,5 @@
 /** Turns the search for a violation into text, for the page and the command line. */
-import type { InjectedFault, FinishedAttempt } from '../../../analysis/runs/breaking/Attempt.ts';
+import type { InjectedFault, AttemptRun } from '../../../analysis/runs/breaking/Attempt.ts';
 import {
   findDecidingTrial,
   findResender,
@@ -77,7 +77,7 @@ export function describeResends(
   return [t(`breaking.resend_${trial.outcome}`), sentences.join(' ')];
 }
 
-function describeProblem(t: T, { outcome, application }: FinishedAttempt): string {
+function describeProblem(t: T, { outcome, application }: AttemptRun): string {
   const {
     error,
     violations: [violation],
@@ -115,11 +115,7 @@ export function describeCoverage(t: T, search: ViolationSearch): readonly string
   ];
 }
 
-export function describeFaults(
-  t: T,
-  setup: RunSetup,
-  { faults: all, watch }: FinishedAttempt,
-): string {
+export function describeFaults(t: T, setup: RunSetup, { faults: all, watch }: AttemptRun): string {
   const [first = t('breaking.noFault'), second] = all.map((one) => describeFault(t, setup, one));
   const faults = second === undefined ? first : t('breaking.both', { first, second });
   return watch === 'usual' ? faults : t(`breaking.watch_${watch}`, { faults });

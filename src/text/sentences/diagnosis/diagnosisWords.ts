@@ -165,11 +165,7 @@ const VARIANTS_MAX = 3;
 
 /** A factor's inputs are only similar, so each clause names the nodes that got exactly its input. */
 function describeActions(factor: ActionFactor, nameOf: NameOf, t: T): string {
-  const variants = new Map<string, WorldInput[]>();
-  for (const input of factor.inputs) {
-    const key = variantOf(input);
-    if (variants.get(key)?.push(input) === undefined) variants.set(key, [input]);
-  }
+  const variants = Map.groupBy(factor.inputs, variantOf);
   const clauses = [...variants.values()]
     .slice(0, VARIANTS_MAX)
     .map((inputs) => describeAction({ ...factor, inputs }, nameOf, t));

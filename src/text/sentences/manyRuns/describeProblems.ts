@@ -21,7 +21,8 @@ export function describeProblems(
   question: Question,
   problems: readonly ExperimentProblem[],
 ): readonly string[] {
-  const sentences = groupsOf(problems).flatMap((group) => {
+  const groups = Map.groupBy(problems, (one) => `${one.case} ${one.kind} ${one.line}`);
+  const sentences = [...groups.values()].flatMap((group) => {
     const [first] = group;
     if (first !== undefined && group.length === question.choices.length) {
       const sum = (key: 'runs' | 'ofRuns'): number =>
@@ -38,17 +39,6 @@ export function describeProblems(
   // Remove duplicate sentences. A problem that occurs before the first fault is reported by every
   // fault scenario, because they all have the same workload until then.
   return [...new Set(sentences)];
-}
-
-function groupsOf(
-  problems: readonly ExperimentProblem[],
-): readonly (readonly ExperimentProblem[])[] {
-  const groups = new Map<string, ExperimentProblem[]>();
-  for (const problem of problems) {
-    const key = `${problem.case} ${problem.kind} ${problem.line}`;
-    groups.set(key, [...(groups.get(key) ?? []), problem]);
-  }
-  return [...groups.values()];
 }
 
 function describeProblem(t: T, question: Question, problem: ExperimentProblem): string {

@@ -1,7 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { fnv1a } from '../../../../src/model/base/fnv.ts';
-import { fromBase64Url, toBase64Url } from '../../../../src/model/formats/runs/base64Url.ts';
+import { fromBase64Url, toBase64Url } from '../../../../src/model/base/base64.ts';
 import {
   decodeLink,
   encodeLink,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { fnv1a } from '../../../../src/model/base/fnv.ts';
 import { writeAssignmentLink } from '../../../../src/model/formats/homework/Assignment.ts';
 import { encodeLessonLink } from '../../../../src/model/formats/lessons/lessonLink.ts';
-import { toBase64Url } from '../../../../src/model/formats/runs/base64Url.ts';
+import { toBase64Url } from '../../../../src/model/base/base64.ts';
 import { writePairLink } from '../../../../src/model/formats/runs/pairLink.ts';
 import { mayNeedRepair } from '../../../../src/page/app/navigation/normalizeAddress.ts';
 import { repairLink } from '../../../../src/page/app/navigation/repairLink.ts';

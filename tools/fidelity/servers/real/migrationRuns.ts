@@ -103,8 +103,9 @@ export async function recordMigrationCrash(
   await sleep(3_000);
   const infos = await Promise.all(bed.nodes.map(({ client }) => client.fields('CLUSTER', 'INFO')));
   const router = new Router(bed);
-  const replies: unknown[] = [];
-  for (const key of keys) replies.push(await router.send(bed.node(WITNESS).port, 'GET', key));
+  const replies = await Array.fromAsync(keys, (key) =>
+    router.send(bed.node(WITNESS).port, 'GET', key),
+  );
   return {
     keys_read: replies.filter((reply) => reply === VALUE).length,
     keys_nil: replies.filter((reply) => reply === null).length,

@@ -42,11 +42,10 @@ export function clustersOf(
       // The other nodes of a family join the first cluster that is created from it.
       if (!owners.has(familyOf(node))) owners.set(familyOf(node), creation);
     }
-  const clusters = new Map<Creation | string, Member[]>();
-  for (const member of members) {
-    const key = owners.get(member) ?? owners.get(familyOf(member)) ?? familyOf(member);
-    clusters.set(key, [...(clusters.get(key) ?? []), member]);
-  }
+  const clusters = Map.groupBy(
+    members,
+    (member) => owners.get(member) ?? owners.get(familyOf(member)) ?? familyOf(member),
+  );
   const open = creations.filter((one) => one.nodes === null);
   const addsReplicas = calls.some(({ args }) =>
     args.some((arg) => /^(?:--cluster-slave|--cluster-replica|--slave|replicate)$/i.test(arg)),

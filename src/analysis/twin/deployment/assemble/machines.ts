@@ -67,7 +67,7 @@ function keepsRules(crowd: readonly Placed[], all: readonly Placed[], topology: 
     placement.rules.filter((rule) => topology === 'machine' || rule.topology === 'zone');
   // The pods of one workload and one shard have the same rules.
   const kinds = new Map(crowd.map((one) => [`${one.workload.name} ${one.pod.shard}`, one]));
-  return [...kinds.values()].every(({ pod: self, workload }) =>
+  return kinds.values().every(({ pod: self, workload }) =>
     rulesOf(workload).every(({ selects, max }) => {
       const together = count(crowd, (other) => other === self || selects(self, other));
       return together === 1 || together <= max(count(all, (other) => selects(self, other)));

@@ -64,7 +64,7 @@ class Replication {
         replicas: this.#servers.filter((one) => one !== master && masters.get(one) === master),
       }));
       const own = sentinels.filter((one) =>
-        [...one.masters.values()].some((master) => roots.includes(master)),
+        one.masters.values().some((master) => roots.includes(master)),
       );
       const all = [
         ...shards.flatMap(({ master, replicas }) => [master, ...replicas]),

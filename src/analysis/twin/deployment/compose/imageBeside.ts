@@ -68,8 +68,7 @@ function isKnown(image: string): boolean {
 function serverDockerfilesIn({ files }: Project): readonly SourceFile[] {
   return files.filter(
     ({ name, text }) =>
-      DOCKERFILE.test(baseName(name)) &&
-      [...text.matchAll(FROM)].some(([, base = '']) => isKnown(base)),
+      DOCKERFILE.test(baseName(name)) && text.matchAll(FROM).some(([, base = '']) => isKnown(base)),
   );
 }
 
@@ -78,7 +77,7 @@ function declaring(image: string, project: Project): readonly SourceFile[] {
   const repositoryOf = (reference: string): string => withoutTag(reference.replace(/@.*/s, ''));
   const own = repositoryOf(image);
   return serverDockerfilesIn(project).filter(({ text }) =>
-    [...text.matchAll(DECLARATION)].some(([, named = '']) => repositoryOf(named) === own),
+    text.matchAll(DECLARATION).some(([, named = '']) => repositoryOf(named) === own),
   );
 }
 

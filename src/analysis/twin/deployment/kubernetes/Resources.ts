@@ -1,5 +1,5 @@
 /** The Kubernetes resources of all manifests, and the references between them. */
-import { fromBase64 } from '../../../../model/formats/fromBase64.ts';
+import { fromBase64 } from '../../../../model/base/base64.ts';
 import { emptyVolume, type MountedVolume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../../../model/formats/yaml/Place.ts';
 import { nearest } from '../Project.ts';
@@ -28,16 +28,12 @@ export class Resources {
   readonly all: readonly Tree[];
   readonly #files = new Map<Tree, ReadonlyMap<string, PlacedText>>();
   /** Lists each resource under its kind, and under its kind with its name. */
-  readonly #index = new Map<string, Tree[]>();
+  readonly #index: ReadonlyMap<string, readonly Tree[]>;
 
   constructor(documents: readonly Tree[]) {
     this.all = documents.flatMap(itemsOf);
-    for (const one of this.all)
-      for (const key of [kindOf(one), `${kindOf(one)}/${nameOf(one)}`]) {
-        const known = this.#index.get(key) ?? [];
-        known.push(one);
-        this.#index.set(key, known);
-      }
+    const byName = Map.groupBy(this.all, (one) => `${kindOf(one)}/${nameOf(one)}`);
+    this.#index = new Map([...Map.groupBy(this.all, kindOf), ...byName]);
   }
 
   /** Returns the resources of a kind that `from` can refer to. */

@@ -60,10 +60,8 @@ function mergeViews(views: readonly (readonly NodeLine[])[]): readonly NodeLine[
   const better = isMinorityView(first)
     ? views.find((view) => view.length >= first.length && isOverruledBy(first, view))
     : undefined;
-  const nodes = new Map<string, NodeLine>();
-  for (const node of [better ?? [], ...views].flat())
-    if (!nodes.has(node.id)) nodes.set(node.id, node);
-  return [...nodes.values()];
+  const byId = Map.groupBy([better ?? [], ...views].flat(), ({ id }) => id);
+  return [...byId.values()].flatMap(([first]) => first ?? []);
 }
 
 interface NodeRecord {

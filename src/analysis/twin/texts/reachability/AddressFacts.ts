@@ -84,9 +84,9 @@ function hasUnlistedReplica(
   const listed = parts
     .filter(({ kind }) => kind.startsWith('sentinel'))
     .flatMap(({ groups }) => groups.flatMap(membersOf).map(addressText));
-  return [...all.values()].some(
-    (one) => one.master === master && one.hasAnswered && !listed.includes(one.address),
-  );
+  return all
+    .values()
+    .some((one) => one.master === master && one.hasAnswered && !listed.includes(one.address));
 }
 
 export function addressOfLine({ ip, port }: NodeLine): string | null {

@@ -15,7 +15,7 @@ export function failedProbes(
   );
   const latest = new Map(gathered.probes.map((probe) => [probe.address, probe]));
   // While a listed node has not been asked, a command to an unknown address was probably meant for it.
-  const isWaiting = [...suspected].some((address) => !latest.has(address));
+  const isWaiting = !suspected.isSubsetOf(latest);
   return [...latest.values()].flatMap(({ address, result, source }) => {
     const role = facts.get(address)?.role ?? 'unknown';
     if (result === 'answers' || suspected.has(address) || (isWaiting && role === 'unknown'))

@@ -100,7 +100,7 @@ function ChangedExercises({ remarks, columns }: ChangedProps) {
 }
 
 function isWaiting({ cells }: StudentRow): boolean {
-  return [...cells.values()].some(({ status }) => status === 'waiting');
+  return cells.values().some(({ status }) => status === 'waiting');
 }
 
 function Export({ table }: { readonly table: ClassTable }) {

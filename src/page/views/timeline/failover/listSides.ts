@@ -26,11 +26,9 @@ export function listSides({ t, summary, view, episode }: LaneFacts): readonly Cl
   if (episode === null) return [];
   const { availability, unsafeTimes, shards } = summary;
   const shown = outagesOf(summary).filter((one) => one.shard === episode.shard && isIn(one, view));
-  const sides = new Map<string, readonly number[]>();
-  for (const instance of availability.failingByInstance?.keys() ?? []) {
-    const key = shown.map((outage) => isOutageOf(instance, outage)).join();
-    sides.set(key, [...(sides.get(key) ?? []), instance]);
-  }
+  const sides = Map.groupBy(availability.failingByInstance?.keys() ?? [], (instance) =>
+    shown.map((outage) => isOutageOf(instance, outage)).join(),
+  );
   if (sides.size < 2 || sides.size > SIDES_MAX) return [];
   const isUnknown = (outage: Outage): boolean =>
     outage.isOver &&

@@ -152,11 +152,9 @@ function shardsOf(world: World, server: ServerState): number[][] {
   const masters = nodes.filter((column) => isMaster(world, server, column));
   if (!rulesOf(server).shardIds)
     return masters.map((master) => [master, ...replicasOf(world, server, master)]);
-  const shards = new Map<string, number[]>();
-  for (const column of new Set([...masters, ...nodes])) {
-    const id = shardIdOf(world, server, column);
-    shards.set(id, [...(shards.get(id) ?? []), column]);
-  }
+  const shards = Map.groupBy(new Set([...masters, ...nodes]), (column) =>
+    shardIdOf(world, server, column),
+  );
   return [...shards.values()];
 }
 

@@ -75,16 +75,13 @@ export class Ownership {
 
   private rankStandalone(): readonly (readonly [number, Standing])[] {
     const { world } = this;
-    const byShard = new Map<number, number[]>();
-    for (const node of everyNode(world)) {
+    const standalone = everyNode(world).filter((node) => {
       const process = world.processes[node];
-      if (!holdsData(process) || process?.isRemoved || ownCell(world, node) >= 0) continue;
+      if (!holdsData(process) || process?.isRemoved || ownCell(world, node) >= 0) return false;
       // A cluster node that has lost its nodes.conf has no ID until its next start.
-      if (deploymentGroupOf(world, node) === CLUSTER_GROUP) continue;
-      if (latestTerm(world, node)?.isMaster !== true) continue;
-      const shard = presentShardOf(world, node);
-      if (byShard.get(shard)?.push(node) === undefined) byShard.set(shard, [node]);
-    }
+      return deploymentGroupOf(world, node) !== CLUSTER_GROUP && latestTerm(world, node)?.isMaster;
+    });
+    const byShard = Map.groupBy(standalone, (node) => presentShardOf(world, node));
     return [...byShard].flatMap(([shard, masters]) =>
       this.namedIn(shard) < 0
         ? rankUnmonitored(world, masters)

@@ -37,11 +37,7 @@ export function masterLocator(
   observers: readonly NodeIndex[],
 ): (master: NodeIndex) => boolean {
   const { bus } = world;
-  const groups = new Map<string, NodeIndex[]>();
-  for (const observer of observers) {
-    const style = addressStyleOf(world, observer);
-    if (groups.get(style)?.push(observer) === undefined) groups.set(style, [observer]);
-  }
+  const groups = Map.groupBy(observers, (observer) => addressStyleOf(world, observer));
   const locates = (group: readonly NodeIndex[], master: NodeIndex): boolean => {
     const column = columnAt(world, master);
     let wrongAddress: number | undefined;

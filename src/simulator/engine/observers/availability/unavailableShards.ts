@@ -223,11 +223,8 @@ export function redirectsInVain(
  */
 function standaloneRouter(world: World, access: Access, refusals: Refusals): Router {
   const records = world.shards.nodes;
-  const members = new Map<number, number[]>();
-  for (const [node, { present: shard }] of records.entries()) {
-    if (world.processes[node]?.isRemoved) continue;
-    if (members.get(shard)?.push(node) === undefined) members.set(shard, [node]);
-  }
+  const remaining = [...records.keys()].filter((node) => !world.processes[node]?.isRemoved);
+  const members = Map.groupBy(remaining, (node) => records[node]?.present);
   const rank = (node: number): number => records[node]?.masterSinceUs ?? -1;
   const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
   const answersAt = (endpoint: number): boolean => {

@@ -78,7 +78,5 @@ function firstElements(value: Value, nowMs: number): ListedKey['elements'] {
 }
 
 function takeFirst(all: Iterable<string>): readonly string[] {
-  const first: string[] = [];
-  for (const one of all) if (first.push(one) === ELEMENTS_MAX) break;
-  return first;
+  return Iterator.from(all).take(ELEMENTS_MAX).toArray();
 }

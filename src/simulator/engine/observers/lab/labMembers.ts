@@ -9,12 +9,8 @@ import type { Lab } from '../../labState/Lab.ts';
 
 /** The servers of each group that have not been removed. */
 export function listLabGroups(world: World): ReadonlyMap<number, readonly number[]> {
-  const groups = new Map<number, number[]>();
-  for (const node of presentNodes(world).filter((one) => holdsData(world.processes[one]))) {
-    const group = deploymentGroupOf(world, node);
-    groups.set(group, [...(groups.get(group) ?? []), node]);
-  }
-  return groups;
+  const servers = presentNodes(world).filter((node) => holdsData(world.processes[node]));
+  return Map.groupBy(servers, (node) => deploymentGroupOf(world, node));
 }
 
 export function areStopped({ servers }: World, nodes: readonly number[]): boolean {

@@ -4,7 +4,7 @@ import {
   searchViolation,
   type ViolationSearch,
 } from '../../../../../analysis/runs/breaking/searchViolation.ts';
-import type { FinishedAttempt } from '../../../../../analysis/runs/breaking/Attempt.ts';
+import type { AttemptRun } from '../../../../../analysis/runs/breaking/Attempt.ts';
 import {
   findDecidingTrial,
   findResendTrial,
@@ -79,13 +79,13 @@ export async function tryToBreak(): Promise<void> {
 }
 
 /** Opens a run that the search has reported beside its verdict, and keeps the result. */
-export async function openTrial(search: ViolationSearch, trial: FinishedAttempt): Promise<void> {
+export async function openTrial(search: ViolationSearch, trial: AttemptRun): Promise<void> {
   breakingStore.setState(IDLE);
   await openRun(search.setup, listOpenedInputs(trial), trial.atUs);
   show({ pool: null, search });
 }
 
 /** The opened run keeps its replication delay, so that a corrected program meets it too. */
-function listOpenedInputs({ inputs, atUs }: FinishedAttempt): FinishedAttempt['inputs'] {
+function listOpenedInputs({ inputs, atUs }: AttemptRun): AttemptRun['inputs'] {
   return inputs.filter((one) => one.atUs <= atUs || one.input.type !== 'replication.delay');
 }
