@@ -106,7 +106,8 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   },
   store: {
     folders: ['base', 'protocol', 'formats', 'runs', 'lessons'],
-    packages: ['zustand'],
+    // React provides the context that gives the views their run.
+    packages: ['zustand', 'react'],
   },
   files: {
     folders: ['base', 'protocol', 'formats', 'twin', 'lessons', 'store', 'i18n'],
