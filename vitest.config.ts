@@ -81,7 +81,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
         'src/simulator/engine/lua.ts',
         'test/support/withQuickJs.ts',
         'test/support/emptyTables.ts',
-        'test/support/freshStores.ts',
+        'test/support/freshPage.ts',
         'test/support/seedProperties.ts',
       ],
       pool: 'forks',

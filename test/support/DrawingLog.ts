@@ -1,5 +1,5 @@
-import type { Surface } from '../../src/page/ui/LiveCanvas.tsx';
 import type { Palette } from '../../src/page/ui/palette.ts';
+import type { Surface } from '../../src/page/ui/Surface.ts';
 
 /**
  * A canvas that logs one line per call, such as `arc 14 40 5.5 …` or `fillRect 0 0 8 8 in shard-0`.

@@ -142,6 +142,7 @@ export class FakeHost implements WorkerPort {
   #open(setup: RunSetup): Requests['run.open'][1] {
     this.world = new FakeWorld(setup);
     this.#sentTrace = 0;
+    this.#event('run.replaced', null);
     this.#event('trace', { events: [], reset: true, droppedBefore: 0 });
     this.#event('branches', [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 0, inputs: [] }]);
     return { setup, summary: fakeSummary(this.world), nowUs: 0 };

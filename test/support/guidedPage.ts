@@ -8,12 +8,11 @@ import type { CountedSetup } from '../../src/model/protocol/CountedSetup.ts';
 import type { ServerName } from '../../src/model/protocol/servers/serverNames.ts';
 import type { RunSummary } from '../../src/model/protocol/Summary.ts';
 import { openRun } from '../../src/page/store/actions.ts';
-import { askHost } from '../../src/page/store/link/link.ts';
 import { refreshSummary } from '../../src/page/store/refreshSummary.ts';
-import { runStore } from '../../src/page/store/run.ts';
 import { makeMove } from '../../src/page/store/you/firstMinute.ts';
 import { guidedStore } from '../../src/page/store/you/guided.ts';
 import { sendLine } from '../../src/page/store/you/sendLine.ts';
+import { workspace } from './workspace.ts';
 
 /** Opens a paused run with a light workload. */
 export async function openPaused(
@@ -21,19 +20,20 @@ export async function openPaused(
   server: ServerName = 'redis-7.0',
 ): Promise<void> {
   await openRun(
+    workspace,
     withServer({ ...setup, workload: { ...setup.workload, ratePerSecond: 20 } }, server),
   );
-  await askHost('transport.pause', null);
-  await refreshSummary();
+  await workspace.ask('transport.pause', null);
+  await refreshSummary(workspace.session);
 }
 
 export function summaryNow(): RunSummary {
-  return runStore.getState().summary as RunSummary;
+  return workspace.session.state.summary as RunSummary;
 }
 
 export async function seekTo(atUs: number): Promise<void> {
-  await askHost('transport.seek', { atUs });
-  await refreshSummary();
+  await workspace.ask('transport.seek', { atUs });
+  await refreshSummary(workspace.session);
 }
 
 export function advance(seconds: number): Promise<void> {
@@ -47,18 +47,18 @@ export async function until(isReached: () => boolean): Promise<void> {
 
 /** Waits until the slow motion of a command or of a replay has ended. */
 export async function finishSlowMotion(): Promise<void> {
-  await refreshSummary();
-  await until(() => runStore.getState().transport.legsLeft === 0);
-  await refreshSummary();
+  await refreshSummary(workspace.session);
+  await until(() => workspace.session.state.transport.legsLeft === 0);
+  await refreshSummary(workspace.session);
 }
 
 export async function typeLine(line: string): Promise<void> {
-  await sendLine(line);
+  await sendLine(workspace.session, line);
   await finishSlowMotion();
 }
 
 export function stepNow(): FirstMinuteStep {
-  return guidedStore.getState().lesson?.step as FirstMinuteStep;
+  return guidedStore.get(workspace.session).lesson?.step as FirstMinuteStep;
 }
 
 /** Waits for a step that has a button. */
@@ -72,7 +72,7 @@ export async function nextStep(): Promise<FirstMinuteStep> {
 export async function press(button = 0): Promise<FirstMinuteStep> {
   const { id, moves } = stepNow();
   const move = moves[button] as FirstMinuteMove;
-  await makeMove(move);
+  await makeMove(workspace, move);
   if (move.kind === 'continue' || move.kind === 'arrive') await until(() => stepNow().id !== id);
   return nextStep();
 }

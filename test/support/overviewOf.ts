@@ -3,8 +3,6 @@ import { translatorFor } from '../../src/text/i18n/translate.ts';
 import type { RunSummary } from '../../src/model/protocol/Summary.ts';
 import type { WorldInput } from '../../src/model/protocol/WorldInput.ts';
 import type { NodeFacts } from '../../src/page/store/nodeFacts.ts';
-import { nameOf } from '../../src/page/store/nodeNames.ts';
-import { runStore } from '../../src/page/store/run.ts';
 import { applyTrace } from '../../src/page/store/trace.ts';
 import {
   episodeOf,
@@ -16,18 +14,15 @@ import { AUTOMATIC, type TimelineChoice } from '../../src/page/views/timeline/ca
 import { phaseRows, type PhaseRow } from '../../src/page/views/timeline/failover/phaseRows.ts';
 import { situationIn } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
-
-/**
- * The run generation number. The stores are reset between test files, but the views' caches are
- * not, and they are keyed by this number.
- */
-let generation = 1_000_000;
+import { namesOf } from '../../src/page/store/nodeNames.ts';
+import { workspace } from './workspace.ts';
+import { newVisitId } from '../../src/page/store/visits.ts';
 
 /** @returns the arguments of the Overview's `read…` functions */
 export function openOnPage(run: ObservedRun): readonly [RunSummary, readonly NodeFacts[]] {
   const { world, summary, sink } = run;
-  runStore.setState({ summary, setup: world.shared.setup, generation: ++generation });
-  applyTrace(sink.events, true, 0);
+  workspace.session.setState({ summary, setup: world.shared.setup, visitId: newVisitId() });
+  applyTrace(workspace.session, sink.events, true, 0);
   return [summary, situationIn(run).nodes as readonly NodeFacts[]];
 }
 
@@ -41,11 +36,14 @@ export function timelineOf(
 ): ShownTimeline {
   const [summary] = openOnPage(run);
   const options = { t: translatorFor('en'), choice, isNarrow: false, cursorUs: summary.nowUs };
-  const timeline = readTimeline(summary, { ...options, ...more });
+  const timeline = readTimeline(workspace.session, summary, { ...options, ...more });
   if (timeline === null) throw new Error('no run is open');
   const episode = episodeOf(summary, timeline.episode);
   const phases = episode
-    ? phaseRows(options.t, episode, summary.nowUs, nameOf).slice(0, episode.phases.length)
+    ? phaseRows(workspace, options.t, episode, summary.nowUs, namesOf(workspace.session)).slice(
+        0,
+        episode.phases.length,
+      )
     : [];
   return { ...timeline, phases };
 }

@@ -7,6 +7,7 @@ import { eventText } from '../../src/page/views/shared/labels/eventText.ts';
 import { textOf } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 import { translatorFor } from '../../src/text/i18n/translate.ts';
+import { workspace } from './workspace.ts';
 
 export interface PageTexts {
   readonly headline: string;
@@ -28,6 +29,8 @@ export function pageTextsOf(run: ObservedRun): PageTexts {
     headline: textOf(run),
     panel: [sentence, ...causes].join('\n'),
     warnings: summary.exposed.map((one) => exposedSentence(one, nameOf, t)),
-    events: sink.events.map((event) => eventText(event, nameOf, nameOf, t)).join('\n'),
+    events: sink.events
+      .map((event) => eventText(workspace.session, event, nameOf, nameOf, t))
+      .join('\n'),
   };
 }

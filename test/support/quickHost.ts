@@ -1,8 +1,9 @@
 /** A host in the test's thread that can serve the page's stores, and can reject requests. */
 import type { Answer, ToHost } from '../../src/model/protocol/messages.ts';
-import { connectHost } from '../../src/page/store/link/link.ts';
 import { LocalHost } from '../../tools/build/site/LocalHost.ts';
 import { nodeCodec } from './hostBench.ts';
+import { workspace } from './workspace.ts';
+import { connectHost } from '../../src/page/store/session/connectHost.ts';
 
 export class QuickHost extends LocalHost {
   /** The names of the requests that this host rejects. */
@@ -15,7 +16,7 @@ export class QuickHost extends LocalHost {
   /** Connects the page's stores to a new host. */
   static async connect(): Promise<QuickHost> {
     const quick = new QuickHost();
-    const isReady = connectHost(quick);
+    const isReady = connectHost(workspace, quick);
     quick.host.start();
     await isReady;
     return quick;

@@ -5,8 +5,9 @@
 import { ok } from '../../src/model/base/Result.ts';
 import { engineApi } from '../../src/simulator/engine/engineApi.ts';
 import { readConfig } from '../../src/playback/host/readConfig.ts';
-import { connectHost } from '../../src/page/store/link/link.ts';
 import type { WorkerPort } from '../../src/page/store/link/WorkerLink.ts';
+import { workspace } from './workspace.ts';
+import { connectHost } from '../../src/page/store/session/connectHost.ts';
 
 export function connectReadingHost(): void {
   const port: WorkerPort = {
@@ -22,5 +23,5 @@ export function connectReadingHost(): void {
       queueMicrotask(() => port.onmessage?.(new MessageEvent('message', { data })));
     },
   };
-  void connectHost(port);
+  void connectHost(workspace, port);
 }

@@ -41,6 +41,7 @@ import { readShownTimeline, textsOfTimeline } from './timeline/readShownTimeline
 import { judgeLoad } from './judgeLoad.ts';
 import { countEarlierLosses } from '../../src/analysis/runs/countEarlierLosses.ts';
 import { isUserFault } from '../../src/model/protocol/isUserFault.ts';
+import { Workspace } from '../../src/page/store/session/session.ts';
 
 /** One text of the page, in English and in Chinese. */
 export type Sentence = readonly [part: string, english: string, chinese: string];
@@ -69,7 +70,8 @@ export function readScreen(
   run: RecordedRun,
   { followed, hasRoles, selected = null, diagnosis }: Viewing,
 ): Screen {
-  const page = openPage(run, followed);
+  const { session } = new Workspace();
+  const page = openPage(session, run, followed);
   const { summary } = page;
   const cards = readCards(page);
   const shown = readHeadline(run, summary);
@@ -77,7 +79,7 @@ export function readScreen(
   const read = (book: PhraseBook) => {
     const others = { cards: textsOfCards(cards, book.t), ...textsOfBar(shown, buttons, book.t) };
     // The timeline is read last, because the book remembers the last key that produced each text.
-    const timeline = readShownTimeline(summary, book.t, hasRoles, selected);
+    const timeline = readShownTimeline(session, summary, book.t, hasRoles, selected);
     return {
       book,
       timeline,

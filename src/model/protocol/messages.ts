@@ -317,6 +317,8 @@ export interface ClientSecond extends SecondDetails {
 /** Maps each event name to its payload type. */
 export interface HostEvents {
   'host.ready': { readonly protocolVersion: number; readonly engineVersion: number };
+  /** The host has replaced its run. All later events describe the new one. */
+  'run.replaced': null;
   'transport.state': TransportState;
   /** A display frame. Its buffer is transferred to the page, and returned with `frame.return`. */
   frame: { readonly buffer: ArrayBuffer };

@@ -6,7 +6,6 @@ import { EMBEDDING } from '../store/embedding.ts';
 import { layoutOf, challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { editedLessonStore } from '../store/lessonEditor/editedLesson.ts';
 import { useLayout, usePlace } from '../store/layout.ts';
-import { useRun } from '../store/run.ts';
 import { lazyComponent, onDemandComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
 import { useHasTopBar } from '../views/shared/runData/useHasTopBar.ts';
@@ -28,6 +27,7 @@ import { hangStore } from '../store/application/blockedPrograms.ts';
 import { unsavedScreensStore } from '../store/work/unsavedScreens.ts';
 import { workStatusStore } from '../store/work/workStatus.ts';
 import { HTML_FILE } from '../store/htmlFile.ts';
+import { useRun, useScopedStore, useWorkspace } from '../store/session/context.ts';
 
 const CrashNotice = lazyComponent(() =>
   import('./notices/CrashNotice.tsx').then((part) => part.CrashNotice),
@@ -87,6 +87,7 @@ const ScenarioLine = lazyComponent(() =>
  * open.
  */
 export function App({ onRestart }: { readonly onRestart: () => void }) {
+  const workspace = useWorkspace();
   const t = useT();
   const phase = useRun((run) => run.phase);
   const failure = useRun((run) => (run.isTestNoteOpen ? run.testFailure : null));
@@ -98,9 +99,9 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   useEffect(() => {
     document.documentElement.toggleAttribute('data-presenting', isPresenting);
   }, [isPresenting]);
-  useEffect(() => listenForKeys(), []);
-  useEffect(() => holdKeysWhileLoading(), []);
-  useEffect(() => listenForDrops(), []);
+  useEffect(() => listenForKeys(workspace), [workspace]);
+  useEffect(() => holdKeysWhileLoading(workspace), [workspace]);
+  useEffect(() => listenForDrops(workspace), [workspace]);
   useLessonParts();
   return (
     <Tooltip.Provider delayDuration={400} skipDelayDuration={200}>
@@ -168,7 +169,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
  */
 function Running({ isNarrow }: { readonly isNarrow: boolean }) {
   const layout = useLesson(layoutOf);
-  const isEditing = useStore(editedLessonStore, ({ lesson }) => lesson !== null);
+  const isEditing = useScopedStore(editedLessonStore, ({ lesson }) => lesson !== null);
   if (isEditing && layout === 'ordinary') return <EditorLayout />;
   if (layout === 'challenge') return <ChallengeLayout />;
   if (EMBEDDING !== null && layout !== 'workbench')

@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import { encodingQuestionStore } from '../files/project/encodingQuestion.ts';
 import { useLayout, type DialogName } from '../store/layout.ts';
 import { useProposal } from '../store/partitionProposal.ts';
-import { useRun } from '../store/run.ts';
 import { lazyComponent } from '../ui/lazy.tsx';
 import { OverlayBoundary } from './notices/Boundary.tsx';
 import { PANELS } from './panels/panels.ts';
+import { useRun } from '../store/session/context.ts';
 
 const DIALOGS = [
   lazyDialog('partition', () =>

@@ -6,24 +6,23 @@
 import { translateCode } from '../views/shared/language/useT.ts';
 import { loadCommonParts } from '../ui/lazy.tsx';
 import { isTypedInto } from './keyboard/isTypedInto.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** @returns a function that removes the listeners */
-export function listenForDrops(): () => void {
-  addEventListener('dragover', onDragOver);
-  addEventListener('drop', onDrop);
-  addEventListener('paste', onPaste);
-  return () => {
-    removeEventListener('dragover', onDragOver);
-    removeEventListener('drop', onDrop);
-    removeEventListener('paste', onPaste);
-  };
+export function listenForDrops(workspace: Workspace): () => void {
+  const listening = new AbortController();
+  const { signal } = listening;
+  addEventListener('dragover', onDragOver, { signal });
+  addEventListener('drop', (event) => onDrop(workspace, event), { signal });
+  addEventListener('paste', (event) => onPaste(workspace, event), { signal });
+  return () => listening.abort();
 }
 
 function onDragOver(event: DragEvent): void {
   if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
 }
 
-function onDrop(event: DragEvent): void {
+function onDrop(workspace: Workspace, event: DragEvent): void {
   const files = [...(event.dataTransfer?.files ?? [])];
   if (files.length === 0 || event.defaultPrevented) return;
   event.preventDefault();
@@ -31,11 +30,13 @@ function onDrop(event: DragEvent): void {
     (one) => one.webkitGetAsEntry() ?? [],
   );
   if (entries.some(({ isDirectory }) => isDirectory))
-    void import('../files/droppedFile.ts').then(({ dropEntries }) => dropEntries(entries));
-  else void take(files);
+    void import('../files/droppedFile.ts').then(({ dropEntries }) =>
+      dropEntries(workspace, entries),
+    );
+  else void take(workspace, files);
 }
 
-function onPaste(event: ClipboardEvent): void {
+function onPaste(workspace: Workspace, event: ClipboardEvent): void {
   const { clipboardData: data, target } = event;
   if (data === null || event.defaultPrevented || isTypedInto(target)) return;
   const text = data.getData('text/plain');
@@ -44,14 +45,14 @@ function onPaste(event: ClipboardEvent): void {
   const files = [...data.files].filter(({ type }) => !hasText || !type.startsWith('image/'));
   if (files.length === 0 && !hasText) return;
   event.preventDefault();
-  void take(files.length > 0 ? files : text);
+  void take(workspace, files.length > 0 ? files : text);
 }
 
 /** The file readers are loaded on demand, because few users drop a file. */
-async function take(given: readonly File[] | string): Promise<void> {
+async function take(workspace: Workspace, given: readonly File[] | string): Promise<void> {
   const { dropFiles, dropText } = await import('../files/droppedFile.ts');
   // The findings about the files are written with strings that the first screen lacks.
   await loadCommonParts();
-  if (typeof given !== 'string') await dropFiles(given);
-  else await dropText(given, translateCode('app.pasted', {}, 'pasted text'));
+  if (typeof given !== 'string') await dropFiles(workspace, given);
+  else await dropText(workspace, given, translateCode('app.pasted', {}, 'pasted text'));
 }

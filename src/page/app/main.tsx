@@ -10,18 +10,20 @@ import { LIVE_META, makeWorker, takeWorker } from './startup/firstWorker.ts';
 import { forgetOffline, keepForOffline } from './startup/offline.ts';
 import { startPage } from './startup/startPage.tsx';
 import { HTML_FILE } from '../store/htmlFile.ts';
+import { Workspace } from '../store/session/session.ts';
 
 const live = liveAddress();
+const workspace = new Workspace();
 if (HTML_FILE !== null) {
   const file = HTML_FILE;
-  void import('./htmlFile/startFile.ts').then(({ startFile }) => startFile(file));
+  void import('./htmlFile/startFile.ts').then(({ startFile }) => startFile(workspace, file));
 } else if (isRenderer()) {
-  serveRenderer(makeWorker);
+  serveRenderer(workspace, makeWorker);
 } else if (live === null) {
   provideBackgroundHost(makeWorker);
-  void startPage(makeWorkerPort).then(keepForOffline);
+  void startPage(workspace, makeWorkerPort).then(keepForOffline);
 } else {
-  void startPage(() => new SocketPort(new WebSocket(live)), true).then(forgetOffline);
+  void startPage(workspace, () => new SocketPort(new WebSocket(live)), true).then(forgetOffline);
 }
 
 function makeWorkerPort(): OpeningPort {

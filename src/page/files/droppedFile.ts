@@ -17,6 +17,7 @@ import { testProjects } from './project/testProjects.ts';
 import { layoutStore } from '../store/layout.ts';
 import { testStore } from '../store/test/test.ts';
 import { nameOfPasted } from './fileNames.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** Matches JSON logs of Valkey and Docker, the output of kubectl, and Sentinel's reply to `--json`. */
 const SERVER_JSON = /\{\s*"(?:pid|log|apiVersion)"\s*:|"ip"\s*:[^{}]*"runid"\s*:/;
@@ -31,17 +32,18 @@ async function isServerJson(file: Blob): Promise<boolean> {
  * Opens files that were dropped on the page. Text files that are dropped together are treated as
  * describing one deployment.
  */
-export async function dropFiles(files: readonly File[]): Promise<void> {
+export async function dropFiles(workspace: Workspace, files: readonly File[]): Promise<void> {
   // The class table asks for the results in an archive to be extracted.
   const takesArchives = layoutStore.getState().dialog !== 'classTable';
   const archives = files.filter(({ name }) => takesArchives && ARCHIVE_SUFFIX.test(name));
   const projects = archives.map(sourceOfArchive);
-  if (acceptsProject() && archives.length === files.length) return addToLab(projects);
+  if (acceptsProject(workspace.session) && archives.length === files.length)
+    return addToLab(workspace, projects);
   const texts: File[] = [];
   const readable = await withoutBinaries(files.filter((file) => !archives.includes(file)));
   if (await takeResultFiles(readable)) return;
   for (const file of readable) {
-    if ((await isJsonFile(file)) && !(await isServerJson(file))) await openJson(file);
+    if ((await isJsonFile(file)) && !(await isServerJson(file))) await openJson(workspace, file);
     else if (file.size > REPLAY_BYTES_MAX)
       notifyTooLarge('fileTooLarge', file.name, file.size, REPLAY_BYTES_MAX);
     else texts.push(file);
@@ -51,23 +53,28 @@ export async function dropFiles(files: readonly File[]): Promise<void> {
     name: sourceOf(file, texts),
     text: decodeFile(new Uint8Array(await file.arrayBuffer()), file.name),
   }));
-  await testProjects(projects, await Promise.all(read));
+  await testProjects(workspace, projects, await Promise.all(read));
 }
 
 /** Opens a pasted text as a file. @param name the name of the first pasted text */
-export function dropText(text: string, name: string): Promise<void> {
+export function dropText(workspace: Workspace, text: string, name: string): Promise<void> {
   const before = testStore.getState().ofFiles?.source?.files.given ?? [];
-  return dropFiles([new File([text], nameOfPasted(before, name))]);
+  return dropFiles(workspace, [new File([text], nameOfPasted(before, name))]);
 }
 
 /** Adds dropped folders to the lab, or else tests their files. */
-export function dropEntries(entries: readonly FileSystemEntry[]): Promise<void> {
-  return (acceptsProject() ? addToLab : testProjects)([sourceOfDrop(entries)]);
+export function dropEntries(
+  workspace: Workspace,
+  entries: readonly FileSystemEntry[],
+): Promise<void> {
+  return (acceptsProject(workspace.session) ? addToLab : testProjects)(workspace, [
+    sourceOfDrop(entries),
+  ]);
 }
 
-async function addToLab(sources: readonly ProjectSource[]): Promise<void> {
+async function addToLab(workspace: Workspace, sources: readonly ProjectSource[]): Promise<void> {
   const { importProject } = await import('./project/importProject.ts');
-  for (const source of sources) await importProject(source);
+  for (const source of sources) await importProject(workspace, source);
 }
 
 /**

@@ -5,11 +5,15 @@ import { markExported, type UnsavedScreen } from '../store/work/unsavedScreens.t
 import { downloadJson } from './downloadJson.ts';
 import { saveQuestionFile } from './sharedQuestions.ts';
 import { saveRunFile } from './sharedRuns.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** Saves a run or a question as a file. A comparison or a test has no file, so its link is copied. */
-export async function exportUnsaved({ kind, version, file }: UnsavedScreen): Promise<void> {
+export async function exportUnsaved(
+  workspace: Workspace,
+  { kind, version, file }: UnsavedScreen,
+): Promise<void> {
   if (kind === 'run') {
-    if (file === undefined) return saveRunFile();
+    if (file === undefined) return saveRunFile(workspace);
     downloadJson(file, 'slotscope-run.json');
   } else if (kind === 'runs') {
     const read = readQuestionLink(version);

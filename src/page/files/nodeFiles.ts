@@ -6,22 +6,31 @@ import { giveInput, requestOrNotify } from '../store/actions.ts';
 import { withoutKinds } from './binaryFiles.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { download } from './download.ts';
+import type { Workspace } from '../store/session/session.ts';
 
-export async function downloadDump(node: NodeIndex, name: string): Promise<void> {
-  const files = await filesOf(node);
+export async function downloadDump(
+  workspace: Workspace,
+  node: NodeIndex,
+  name: string,
+): Promise<void> {
+  const files = await filesOf(workspace, node);
   const dump = files.find((file) => !file.name.includes('/'));
   if (dump !== undefined) save(dump.text, `${fileName(name)}-${dump.name}`);
 }
 
-export async function downloadFolder(node: NodeIndex, name: string): Promise<void> {
-  const files = await filesOf(node);
+export async function downloadFolder(
+  workspace: Workspace,
+  node: NodeIndex,
+  name: string,
+): Promise<void> {
+  const files = await filesOf(workspace, node);
   const folder = files.filter((file) => file.name.includes('/'));
   const { writeTar } = await import('./tar.ts');
   if (folder.length > 0) download(await writeTar(folder), `${fileName(name)}-appendonlydir.tar`);
 }
 
-async function filesOf(node: NodeIndex): Promise<UploadedFile[]> {
-  const answer = await requestOrNotify('inspect.node', { node, topic: 'files' });
+async function filesOf(workspace: Workspace, node: NodeIndex): Promise<UploadedFile[]> {
+  const answer = await requestOrNotify(workspace.session, 'inspect.node', { node, topic: 'files' });
   if (!answer.ok) return [];
   return answer.value.rows.map(([name, text]) => ({ name: String(name), text: String(text) }));
 }
@@ -39,11 +48,14 @@ function save(text: string, name: string): void {
 }
 
 /** Opens a file picker and restarts the node with the chosen files. */
-export function chooseFilesFor(node: NodeIndex): void {
+export function chooseFilesFor(workspace: Workspace, node: NodeIndex): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.multiple = true;
-  input.addEventListener('change', () => void uploadFiles(node, [...(input.files ?? [])]));
+  input.addEventListener(
+    'change',
+    () => void uploadFiles(workspace, node, [...(input.files ?? [])]),
+  );
   input.click();
 }
 
@@ -52,7 +64,11 @@ export function chooseFilesFor(node: NodeIndex): void {
  *
  * @returns false if the files were rejected
  */
-export async function uploadFiles(node: NodeIndex, chosen: readonly File[]): Promise<boolean> {
+export async function uploadFiles(
+  workspace: Workspace,
+  node: NodeIndex,
+  chosen: readonly File[],
+): Promise<boolean> {
   const { isPacked } = await import('./tar.ts');
   const { readUpload } = await import('./uploadedFiles.ts');
   const known = await withoutKinds(chosen, NOT_FOR_NODES);
@@ -65,7 +81,7 @@ export async function uploadFiles(node: NodeIndex, chosen: readonly File[]): Pro
   const files = (await Promise.all(known.map(readUpload))).flat();
   const unpacked = sumOf(files.map(({ text }) => text.length));
   if (unpacked > GIVEN_BYTES_MAX) return tooLarge('givenUnpacksTooLarge', names, unpacked);
-  return files.length > 0 && giveInput({ type: 'files.give', node, files });
+  return files.length > 0 && giveInput(workspace.session, { type: 'files.give', node, files });
 }
 
 /**

@@ -8,10 +8,10 @@ import {
 } from '../../model/formats/questions/questionFile.ts';
 import { openDialog, setDialogLink } from '../store/layout.ts';
 import { notify } from '../store/notices.ts';
-import { runStore } from '../store/run.ts';
 import { manyRunsStore, openQuestion } from '../store/manyRuns/manyRuns.ts';
 import { markExported } from '../store/work/unsavedScreens.ts';
 import { downloadJson } from './downloadJson.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** Ends the link of an experiment that has not been started. Such a link only fills in the form. */
 const DRAFT = '?draft';
@@ -33,22 +33,22 @@ function isInForm(address: string): boolean {
 /**
  * @returns false if the link is corrupt or from a later version; the error is stored for display
  */
-export function openQuestionLink(address: string): boolean {
+export function openQuestionLink(workspace: Workspace, address: string): boolean {
   if (isInForm(address)) {
     openDialog('runs');
     return true;
   }
   const read = readQuestionLink(address);
   if (read.ok) {
-    openQuestion(read.value, !address.endsWith(DRAFT));
+    openQuestion(workspace, read.value, !address.endsWith(DRAFT));
     setDialogLink('runs', address, read.value);
-  } else runStore.setState({ linkError: read.error });
+  } else workspace.session.setState({ linkError: read.error });
   return read.ok;
 }
 
-export function openQuestionText(text: string): void {
+export function openQuestionText(workspace: Workspace, text: string): void {
   const read = readQuestionFile(text);
-  if (read.ok) openQuestion(read.value);
+  if (read.ok) openQuestion(workspace, read.value);
   else notify('fileBadQuestion', 'bad', { why: read.error.text });
 }
 

@@ -6,13 +6,13 @@ import { Checker } from '../../model/formats/validation/Checker.ts';
 import type { TestedRun } from '../../model/protocol/FileCheck.ts';
 import type { RequestError } from '../../model/protocol/messages.ts';
 import { openDialog, setDialogLink } from '../store/layout.ts';
-import { runStore } from '../store/run.ts';
 import { tableOf, tryChange } from '../store/test/table.ts';
 import { showTest, testStore, twinOf, type Test } from '../store/test/test.ts';
 import type { PairedRun } from '../../model/protocol/RunPair.ts';
 import { containsSecret } from '../../model/formats/containsSecret.ts';
 import { withPlaceholders } from '../../model/formats/secrets/withPlaceholders.ts';
 import { withoutPasswords } from '../../model/formats/secrets/withoutPasswords.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** The address of a test that has no link. It tests the open run. */
 export const TEST_ADDRESS = 'test';
@@ -55,11 +55,12 @@ function sharedPartOf({ setup, inputs }: TestedRun): PairedRun {
 }
 
 /** @returns false if the link is damaged or from a later version; the error is stored for display */
-export function openTestLink(link: string): boolean {
+export function openTestLink(workspace: Workspace, link: string): boolean {
   const test = known.get(link);
-  if (test !== undefined) showTest(test);
-  const linkError = test !== undefined || !link.includes('.') ? null : showLinkedTest(link);
-  runStore.setState({ linkError });
+  if (test !== undefined) showTest(workspace, test);
+  const linkError =
+    test !== undefined || !link.includes('.') ? null : showLinkedTest(workspace, link);
+  workspace.session.setState({ linkError });
   if (linkError !== null) return false;
   openDialog('test');
   const shown = testStore.getState().test;
@@ -68,7 +69,7 @@ export function openTestLink(link: string): boolean {
   return true;
 }
 
-function showLinkedTest(link: string): RequestError | null {
+function showLinkedTest(workspace: Workspace, link: string): RequestError | null {
   const [, data = '', ...rest] = link.split('.');
   const runs = readPairLink(rest.join('.'));
   if (!runs.ok) return runs.error;
@@ -92,6 +93,6 @@ function showLinkedTest(link: string): RequestError | null {
     ...tableOf(runAt(0), ids),
   };
   if (label !== '') tryChange(test, label, runAt(1), given['isTestedFix'] === true);
-  showTest(test);
+  showTest(workspace, test);
   return null;
 }

@@ -12,8 +12,10 @@ import {
   showSheetTab,
 } from '../store/layout.ts';
 import { selectNode } from '../store/selection.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 export function showLinkedPanel(
+  workspace: Workspace,
   options: URLSearchParams,
   { summary, commands = [] }: RunOpened,
 ): void {
@@ -22,19 +24,20 @@ export function showLinkedPanel(
     // Panels that an earlier link opened would cover the tab.
     setDockOpen('nodes', false);
     setDockOpen('console', false);
-    showCentreTab(currentPanelName(tab));
+    showCentreTab(workspace.session, currentPanelName(tab));
   }
   const logged = summary.nodes.find(({ name }) => name === options.get('log'));
   if (logged !== undefined) {
-    selectNode(logged.index);
+    selectNode(workspace.session, logged.index);
     openNodePanel('inspector');
     showInspectorTab('log');
-    showSheetTab('inspector');
+    showSheetTab(workspace.session, 'inspector');
   }
   for (const { node, argv, replies } of commands) {
-    showCommand(node, argv);
-    for (const { text, isError } of replies) appendEntry(isError ? 'error' : 'reply', text);
+    showCommand(workspace.session, node, argv);
+    for (const { text, isError } of replies)
+      appendEntry(workspace.session, isError ? 'error' : 'reply', text);
   }
   const last = commands.at(-1);
-  if (last !== undefined) openConsole(last.node);
+  if (last !== undefined) openConsole(workspace.session, last.node);
 }

@@ -19,12 +19,14 @@ import {
 } from '../store/test/test.ts';
 import { listReplaced } from './fileNames.ts';
 import { importTraffic } from './importedTraffic.ts';
+import type { Workspace } from '../store/session/session.ts';
 
 /** The files that are being checked, and their worker. */
 let running: { readonly files: ImportedFiles; readonly link: WorkerLink | null } | null = null;
 
 /** Tests new files in place of the earlier ones. Recorded commands go to the setup form instead. */
 export async function testFiles(
+  workspace: Workspace,
   given: readonly GivenFile[],
   accepted: readonly string[] = [],
 ): Promise<void> {
@@ -42,13 +44,13 @@ export async function testFiles(
     endNotice('action');
     if (check.ok && check.value.traffic !== null) return importTraffic(check.value.traffic);
     isShown = true;
-    chooseDeployment(files, 0);
+    chooseDeployment(workspace, files, 0);
     openDialog('test');
   });
 }
 
 /** @param index the deployment's position among those of the files */
-export function chooseDeployment(files: ImportedFiles, index: number): void {
+export function chooseDeployment(workspace: Workspace, files: ImportedFiles, index: number): void {
   const names = files.given.map(({ name, isFound }) => (isFound ? name.split('/')[0] : name));
   const test: Test = {
     name: [...new Set(names)].join(', '),
@@ -56,7 +58,7 @@ export function chooseDeployment(files: ImportedFiles, index: number): void {
     ...tableOf(null),
   };
   addFoundFailures(Object.assign(test, tableOf(twinOf(test)?.run ?? null)));
-  showTest(test);
+  showTest(workspace, test);
 }
 
 /** Checks the files again if their check was abandoned, or if its sentences are in another language. */

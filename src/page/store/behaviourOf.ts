@@ -2,8 +2,9 @@
 import { hasSlots, isSentinel } from '../../model/protocol/deployment.ts';
 import type { RunSetup } from '../../model/protocol/RunSetup.ts';
 import { LAB_BEHAVIOUR } from './lab/labBehaviour.ts';
-import { runStore, useRun, type RunState } from './run.ts';
+import type { RunState } from './run.ts';
 import type { RunBehaviour } from './RunBehaviour.ts';
+import { useRun } from './session/context.ts';
 
 const OF_CLUSTER = /^(CLUSTER|ASKING|READONLY|READWRITE|redis-cli)( |$)/;
 /** A Cluster node rejects these. */
@@ -29,8 +30,7 @@ const SETUP_BEHAVIOUR: RunBehaviour = {
   settingsNote: 'settings.intro',
 };
 
-/** The default is the open run. */
-export function behaviourOf(setup: RunSetup | null = runStore.getState().setup): RunBehaviour {
+export function behaviourOf(setup: RunSetup | null): RunBehaviour {
   return setup?.lab ? LAB_BEHAVIOUR : SETUP_BEHAVIOUR;
 }
 

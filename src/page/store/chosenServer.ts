@@ -12,6 +12,7 @@ import type { TimedInput } from '../../model/protocol/WorldInput.ts';
 import { openRun } from './actions.ts';
 import { recallOneOf, remember } from './remembered.ts';
 import type { RunState } from './run.ts';
+import type { Workspace } from './session/session.ts';
 
 export function rememberServer(server: ServerName): void {
   remember('server', server);
@@ -26,15 +27,16 @@ export function serverForNewRun(): ServerName {
 }
 
 /** Opens a deployment that has no script, and therefore no description that depends on its server. */
-export function openNewRun(setup: RunSetup | CountedSetup): Promise<boolean> {
-  return openScenario(setup, [], serverForNewRun());
+export function openNewRun(workspace: Workspace, setup: RunSetup | CountedSetup): Promise<boolean> {
+  return openScenario(workspace, setup, [], serverForNewRun());
 }
 
 /** Opens a built-in scenario on the given server, unless the scenario needs a particular one. */
 export function openScenario(
+  workspace: Workspace,
   setup: RunSetup | CountedSetup,
   inputs: readonly TimedInput[] = [],
   server = recallOneOf('server', SERVER_NAMES, DEFAULT_SERVER),
 ): Promise<boolean> {
-  return openRun(withServer(setup, setup.server ?? server), inputs);
+  return openRun(workspace, withServer(setup, setup.server ?? server), inputs);
 }

@@ -1,6 +1,5 @@
 /**
- * Which panels are shown, and which node's view of the cluster they show. The layout components
- * store the panel sizes themselves.
+ * Which panels are shown. The layout components store the panel sizes themselves.
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -10,9 +9,9 @@ import type { NodeIndex } from '../../model/protocol/WorldInput.ts';
 import { currentPanelName } from './currentPanelName.ts';
 import { EMBEDDING } from './embedding.ts';
 import { forgetAll, recall, recallOneOf, recallText, remember } from './remembered.ts';
-import { runStore } from './run.ts';
-import { selectNode, useSelection } from './selection.ts';
+import { ACTUAL_STATE, selectNode, showViewOf, useSelection } from './selection.ts';
 import type { Subject } from '../../analysis/runs/headline/showsLoad.ts';
+import type { RunSession } from './session/session.ts';
 
 export const INSPECTOR_TABS = [
   'overview',
@@ -78,9 +77,6 @@ export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type PlaceName = (typeof PLACES)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
-/** The `seenBy` value that shows the actual state instead of one node's view. */
-export const ACTUAL_STATE = -1;
-
 export interface LayoutState {
   /** Name of the centre panel. An unknown name falls back to the Overview. */
   readonly centreTab: string;
@@ -98,8 +94,7 @@ export interface LayoutState {
   readonly tracks: readonly TrackName[];
   /** Whether the player shows the timeline's header, and the tracks that the user has added. */
   readonly isTimelineExpanded: boolean;
-  /** The node whose view the topology and the slot map show, or `ACTUAL_STATE` for the actual state. */
-  readonly seenBy: NodeIndex;
+
   /** Whether a mesh is on the screen, whose panel shows the selected link, or the selected node's view. */
   readonly showsMesh: boolean;
   /** Name of the panel that is shown over the right-hand panels, or null if there is none. */
@@ -135,7 +130,6 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
   subject: 'automatic',
   showsScenarioKeys: false,
-  seenBy: ACTUAL_STATE,
   showsMesh: false,
   cover: null,
   dialog: null,
@@ -153,11 +147,11 @@ export function useLayout<T>(select: (state: LayoutState) => T): T {
   return useStore(layoutStore, select);
 }
 
-export function showCentreTab(centreTab: string): void {
+export function showCentreTab(session: RunSession, centreTab: string): void {
   remember('centreTab', centreTab);
   const showsCharts = layoutStore.getState().showsCharts || centreTab !== 'overview';
   layoutStore.setState({ centreTab, sheetTab: centreTab, showsCharts });
-  endViewIn(centreTab);
+  endViewIn(session, centreTab);
 }
 
 /** Opens the Overview during a challenge. */
@@ -264,11 +258,11 @@ export function showTraffic(): void {
   showPane('traffic');
 }
 
-export function showWorkbench(workbenchPart: WorkbenchPart): void {
+export function showWorkbench(session: RunSession, workbenchPart: WorkbenchPart): void {
   remember('workbenchPart', workbenchPart);
   layoutStore.setState({ workbenchPart });
   setDockOpen('console', true);
-  showSheetTab('console');
+  showSheetTab(session, 'console');
 }
 
 /** Whether the side panel shows the clients' traffic. */
@@ -278,11 +272,11 @@ export function isTrafficOpen({ openDocks, nodePane, cover }: LayoutState): bool
   );
 }
 
-export function showSheetTab(sheetTab: string): void {
+export function showSheetTab(session: RunSession, sheetTab: string): void {
   if (sheetTab === 'traffic') return showTraffic();
   if (isTrafficOpen(layoutStore.getState())) setDockOpen('nodes', false);
   layoutStore.setState({ sheetTab });
-  endViewIn(sheetTab);
+  endViewIn(session, sheetTab);
 }
 
 /**
@@ -302,28 +296,25 @@ export function showInspectorTab(inspectorTab: InspectorTab): void {
   layoutStore.setState({ inspectorTab });
 }
 
-export function showViewOf(seenBy: NodeIndex): void {
-  layoutStore.setState({ seenBy });
-}
-
 /** Shows one node's view. Only the slot map and a large picture draw it; elsewhere, the mesh selects the node. */
-export function openViewOf(node: NodeIndex): void {
+export function openViewOf(session: RunSession, node: NodeIndex): void {
   const { centreTab, showsMesh } = layoutStore.getState();
-  if (!hasCards() || centreTab === 'slots' || (node === ACTUAL_STATE && !showsMesh))
-    return showViewOf(node);
-  showCentreTab('gossip');
-  selectNode(node === ACTUAL_STATE ? null : node);
+  if (!hasCards(session) || centreTab === 'slots' || (node === ACTUAL_STATE && !showsMesh))
+    return showViewOf(session, node);
+  showCentreTab(session, 'gossip');
+  selectNode(session, node === ACTUAL_STATE ? null : node);
 }
 
 /** Returns the node whose view is on the screen, or `ACTUAL_STATE`. */
 export function useViewedNode(): NodeIndex {
-  const selected = useSelection(({ node }) => node ?? ACTUAL_STATE);
-  return useLayout(({ showsMesh, seenBy }) => (showsMesh ? selected : seenBy));
+  const showsMesh = useLayout((layout) => layout.showsMesh);
+  return useSelection(({ node, seenBy }) => (showsMesh ? (node ?? ACTUAL_STATE) : seenBy));
 }
 
 /** The cards and the mesh show only the actual state. */
-function endViewIn(tab: string): void {
-  if ((tab === 'overview' || tab === 'gossip') && hasCards()) showViewOf(ACTUAL_STATE);
+function endViewIn(session: RunSession, tab: string): void {
+  if ((tab === 'overview' || tab === 'gossip') && hasCards(session))
+    showViewOf(session, ACTUAL_STATE);
 }
 
 /** @returns a function to call when the mesh leaves the screen */
@@ -332,8 +323,8 @@ export function announceMesh(): () => void {
   return () => layoutStore.setState({ showsMesh: false });
 }
 
-function hasCards(): boolean {
-  return (runStore.getState().summary?.nodes.length ?? 0) <= FEW_NODES_MAX;
+function hasCards(session: RunSession): boolean {
+  return (session.state.summary?.nodes.length ?? 0) <= FEW_NODES_MAX;
 }
 
 /** A presentation always begins with the timeline collapsed. */
@@ -390,8 +381,8 @@ export function setDialogLink(
  * Whether Learn and the *New* menu are available. They are unavailable on an embedded page
  * and while the page is attached to a bridge server's simulation.
  */
-export function canOpenStart(): boolean {
-  return EMBEDDING === null && !runStore.getState().isLive;
+export function canOpenStart(session: RunSession): boolean {
+  return EMBEDDING === null && !session.state.isLive;
 }
 
 export function setDrawingPartition(isDrawingPartition: boolean): void {

@@ -4,14 +4,17 @@ import { isRemoved, isSentinel, type Mode } from '../../model/protocol/deploymen
 import { requestOrNotify } from './actions.ts';
 import { openNewRun } from './chosenServer.ts';
 import { isLessonOpen, lessonStore } from './lesson/lesson.ts';
-import { isReplacingRun, whenRunIsReplaced } from './link/link.ts';
 import { oneAtATime } from './oneAtATime.ts';
 import { restoreVisit } from './restoreVisit.ts';
-import { runStore, type RunState, isClusterRun } from './run.ts';
+import { type RunState, isClusterRun } from './run.ts';
+import type { Workspace } from './session/session.ts';
+import { perWorkspace } from './session/scoped.ts';
 
-/** The runs that the page has shown, by `visitId`, most recent last. */
-const shown = new Map<string, { readonly mode: Mode | null; readonly isPlaying: boolean }>();
-const inTurn = oneAtATime();
+const modesOf = perWorkspace(() => ({
+  /** The runs that the page has shown, by `visitId`, most recent last. */
+  shown: new Map<string, { readonly mode: Mode | null; readonly isPlaying: boolean }>(),
+  inTurn: oneAtATime(),
+}));
 
 /** Returns the mode of the current topology, or null while there is no node. */
 export function currentMode({ setup, summary }: RunState): Mode | null {
@@ -22,18 +25,26 @@ export function currentMode({ setup, summary }: RunState): Mode | null {
     : 'replication';
 }
 
-export function chooseMode(mode: Mode): Promise<void> {
-  return inTurn(async () => {
-    await whenRunIsReplaced();
-    if (currentMode(runStore.getState()) === mode) return;
-    const [id, last] = [...shown].findLast(([, one]) => one.mode === mode) ?? [];
-    if (id === undefined || !(await restoreVisit(id))) await openNewRun(DEFAULT_DEPLOYMENTS[mode]);
-    else if (last?.isPlaying) await requestOrNotify('transport.play', null);
+export function chooseMode(workspace: Workspace, mode: Mode): Promise<void> {
+  const modes = modesOf(workspace);
+  return modes.inTurn(async () => {
+    await workspace.whenRunIsReplaced();
+    if (currentMode(workspace.session.state) === mode) return;
+    const [id, last] = [...modes.shown].findLast(([, one]) => one.mode === mode) ?? [];
+    if (id === undefined || !(await restoreVisit(workspace, id)))
+      await openNewRun(workspace, DEFAULT_DEPLOYMENTS[mode]);
+    else if (last?.isPlaying) await requestOrNotify(workspace.session, 'transport.play', null);
   });
 }
 
-runStore.subscribe((run) => {
-  if (isReplacingRun() || isLessonOpen(lessonStore.getState())) return;
-  shown.delete(run.visitId);
-  shown.set(run.visitId, { mode: currentMode(run), isPlaying: run.transport.playing });
-});
+/** Records the mode of each run from now on. */
+export function watchModes(workspace: Workspace): void {
+  workspace.subscribe((run) => {
+    if (workspace.isReplacingRun || isLessonOpen(lessonStore.get(workspace))) return;
+    modesOf(workspace).shown.delete(run.visitId);
+    modesOf(workspace).shown.set(run.visitId, {
+      mode: currentMode(run),
+      isPlaying: run.transport.playing,
+    });
+  });
+}

@@ -1,10 +1,10 @@
-import { runStore } from './run.ts';
+import type { RunSession } from './session/session.ts';
 
-/** Resolves when the simulation next reports its state. */
-export function nextSummary(): Promise<void> {
+/** Resolves when the simulation next reports its state, or when no report can follow. */
+export function nextSummary(session: RunSession): Promise<void> {
   return new Promise((resolve) => {
-    const stop = runStore.subscribe(({ summary }, before) => {
-      if (summary === before.summary) return;
+    const stop = session.subscribe(({ summary, phase, isClosed }, before) => {
+      if (summary === before.summary && phase === before.phase && !isClosed) return;
       stop();
       resolve();
     });

@@ -4,10 +4,11 @@
  * time. Lists, labels and buttons render from this store; lag and rates are drawn directly from the
  * snapshots.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
-import { ENDED, NodeField, ProcessState, type FrameView } from '../../model/protocol/Frame.ts';
+import { ENDED, NodeField, ProcessState } from '../../model/protocol/Frame.ts';
 import { readFacts, type NodeFacts } from '../../analysis/runs/headline/readFacts.ts';
+import type { RunSession } from './session/session.ts';
+import { createRunStore, perRun } from './session/scoped.ts';
+import { useScopedStore } from './session/context.ts';
 
 export { readFacts, type NodeFacts };
 
@@ -64,62 +65,69 @@ const FIELDS = [
  */
 const OVERDUE_MS = 400;
 
-export const nodeFactsStore = createStore<{ readonly facts: readonly NodeFacts[] }>()(() => ({
+export const nodeFactsStore = createRunStore<{ readonly facts: readonly NodeFacts[] }>(() => ({
   facts: [],
 }));
 
 export function useNodeFacts(): readonly NodeFacts[] {
-  return useStore(nodeFactsStore, (state) => state.facts);
+  return useScopedStore(nodeFactsStore, (state) => state.facts);
 }
 
-export function factsOfNow(): readonly NodeFacts[] {
-  return nodeFactsStore.getState().facts;
+export function factsOfNow(session: RunSession): readonly NodeFacts[] {
+  return nodeFactsStore.get(session).facts;
 }
 
 export function useFactsOf(node: number | null): NodeFacts | null {
-  return useStore(nodeFactsStore, (state) => (node === null ? null : (state.facts[node] ?? null)));
+  return useScopedStore(nodeFactsStore, (state) =>
+    node === null ? null : (state.facts[node] ?? null),
+  );
 }
 
-let unreadSinceMs = Infinity;
-let lastSerial = -1;
-let previous = new Float64Array(0);
+const readingOf = perRun(() => ({
+  unreadSinceMs: Infinity,
+  lastSerial: -1,
+  previous: new Float64Array(0),
+}));
 
 /**
  * Reads the node fields from a state snapshot (frame) that arrived later than the matching run
  * summary. This happens when the simulation worker had no free buffer for the snapshot. The
  * animation loop calls this function.
  */
-export function readOverdueFacts(frame: FrameView | null, timeMs: number, serial: number): void {
-  if (serial === lastSerial) return;
-  unreadSinceMs = Math.min(unreadSinceMs, timeMs);
-  const isFirst = factsOfNow().length === 0;
-  if (isFirst || timeMs - unreadSinceMs >= OVERDUE_MS) readNodeFacts(frame, serial);
+export function readOverdueFacts(session: RunSession, timeMs: number): void {
+  const reading = readingOf(session);
+  if (session.frames.serial === reading.lastSerial) return;
+  reading.unreadSinceMs = Math.min(reading.unreadSinceMs, timeMs);
+  const isFirst = factsOfNow(session).length === 0;
+  if (isFirst || timeMs - reading.unreadSinceMs >= OVERDUE_MS) readNodeFacts(session);
 }
 
 /**
  * Reads the nodes' fields from a state snapshot (frame). Unchanged nodes keep their object
  * identity, so a list row re-renders only when its node changes.
  */
-export function readNodeFacts(frame: FrameView | null, serial: number): void {
-  if (!frame || serial === lastSerial) return;
-  unreadSinceMs = Infinity;
-  lastSerial = serial;
+export function readNodeFacts(session: RunSession): void {
+  const { latest: frame, serial } = session.frames;
+  const reading = readingOf(session);
+  if (!frame || serial === reading.lastSerial) return;
+  reading.unreadSinceMs = Infinity;
+  reading.lastSerial = serial;
   const count = Math.floor(frame.nodes.length / NodeField.size);
-  if (previous.length !== frame.nodes.length)
-    previous = new Float64Array(frame.nodes.length).fill(NaN);
-  const before = nodeFactsStore.getState().facts;
+  if (reading.previous.length !== frame.nodes.length)
+    reading.previous = new Float64Array(frame.nodes.length).fill(NaN);
+  const before = nodeFactsStore.get(session).facts;
   let isChanged = before.length !== count;
   const facts: NodeFacts[] = [];
   for (let node = 0; node < count; node++) {
-    const kept = isUnchanged(frame.nodes, node) ? before[node] : undefined;
+    const kept = isUnchanged(session, frame.nodes, node) ? before[node] : undefined;
     facts.push(kept ?? readFacts(frame.nodes, node));
     isChanged ||= kept === undefined;
   }
-  previous.set(frame.nodes);
-  if (isChanged) nodeFactsStore.setState({ facts });
+  reading.previous.set(frame.nodes);
+  if (isChanged) nodeFactsStore.set(session, { facts });
 }
 
-function isUnchanged(nodes: Float64Array, node: number): boolean {
+function isUnchanged(session: RunSession, nodes: Float64Array, node: number): boolean {
   const at = node * NodeField.size;
-  return FIELDS.every((field) => nodes[at + field] === previous[at + field]);
+  return FIELDS.every((field) => nodes[at + field] === readingOf(session).previous[at + field]);
 }

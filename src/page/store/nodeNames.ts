@@ -1,7 +1,9 @@
 /** The names of the run's nodes. */
 import { nameAt } from '../../model/protocol/deployment.ts';
 import type { NodeSummary } from '../../model/protocol/Summary.ts';
-import { runStore, useRun, type RunState } from './run.ts';
+import type { RunSession } from './session/session.ts';
+import { perRun } from './session/scoped.ts';
+import { useRun, useSession } from './session/context.ts';
 
 type NameOf = (node: number) => string;
 
@@ -10,25 +12,34 @@ type NameOf = (node: number) => string;
  * opened.
  */
 export function useNameOf(): NameOf {
-  return useRun(namesOf);
+  const session = useSession();
+  return useRun(() => namesOf(session));
 }
 
 /**
  * The non-reactive form of `useNameOf`, for code outside components and for components that
  * re-render anyway.
  */
-export const nameOf: NameOf = (node) => namesOf(runStore.getState())(node);
+export function nameOf(session: RunSession, node: number): string {
+  return namesOf(session)(node);
+}
 
-const known: { cards: readonly NodeSummary[]; nameOf: NameOf } = { cards: [], nameOf: namesIn([]) };
+const knownOf = perRun((): { cards: readonly NodeSummary[]; nameOf: NameOf } => ({
+  cards: [],
+  nameOf: namesIn([]),
+}));
 
-function namesOf({ summary }: Pick<RunState, 'summary'>): NameOf {
-  const cards = summary?.nodes ?? [];
-  if (cards === known.cards) return known.nameOf;
-  const { length } = known.cards;
-  if (cards.length !== length || cards.some(({ name }, at) => name !== known.cards[at]?.name))
-    known.nameOf = namesIn(cards);
-  known.cards = cards;
-  return known.nameOf;
+export function namesOf(session: RunSession): NameOf {
+  const cards = session.state.summary?.nodes ?? [];
+  if (cards === knownOf(session).cards) return knownOf(session).nameOf;
+  const { length } = knownOf(session).cards;
+  if (
+    cards.length !== length ||
+    cards.some(({ name }, at) => name !== knownOf(session).cards[at]?.name)
+  )
+    knownOf(session).nameOf = namesIn(cards);
+  knownOf(session).cards = cards;
+  return knownOf(session).nameOf;
 }
 
 function namesIn(cards: readonly NodeSummary[]): NameOf {

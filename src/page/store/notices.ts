@@ -7,7 +7,6 @@
  * as its topic (`TOPICS`) specifies.
  */
 import { createStore } from 'zustand/vanilla';
-import { selectionStore } from './selection.ts';
 
 /**
  * A notice's topic, which determines when the notice is dismissed:
@@ -103,7 +102,3 @@ export function endNotice(topic: NoticeTopic): void {
 export function endNotices(): void {
   noticeStore.setState({ active: {} });
 }
-
-selectionStore.subscribe(({ group, link }, previous) => {
-  if (group !== previous.group || link !== previous.link) endNotice('action');
-});

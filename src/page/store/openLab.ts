@@ -2,12 +2,13 @@ import { labSetup } from '../../model/formats/setup/labSetup.ts';
 import type { ServerName } from '../../model/protocol/servers/serverNames.ts';
 import { setSpeed } from './actions.ts';
 import { openScenario, serverForNewRun } from './chosenServer.ts';
+import type { Workspace } from './session/session.ts';
 
 /** The URL fragment of the empty lab. */
 export const LAB_LINK = 'lab';
 
-export function openLab(): Promise<boolean> {
-  return openLabOn(serverForNewRun());
+export function openLab(workspace: Workspace): Promise<boolean> {
+  return openLabOn(workspace, serverForNewRun());
 }
 
 /**
@@ -15,8 +16,8 @@ export function openLab(): Promise<boolean> {
  *
  * @param server absent for `LAB_LINK`, which selects its server as a scenario does
  */
-export async function openLabOn(server?: ServerName): Promise<boolean> {
-  const isOpen = await openScenario(labSetup(), [], server);
-  if (isOpen) setSpeed(1);
+export async function openLabOn(workspace: Workspace, server?: ServerName): Promise<boolean> {
+  const isOpen = await openScenario(workspace, labSetup(), [], server);
+  if (isOpen) setSpeed(workspace.session, 1);
   return isOpen;
 }

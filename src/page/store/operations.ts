@@ -15,48 +15,53 @@ import { factsOfNow } from './nodeFacts.ts';
 import { notify } from './notices.ts';
 import { oneAtATime } from './oneAtATime.ts';
 import { usualReplicaCount, type RunningDeployment } from './operationChoices.ts';
-import { isClusterRun, runStore } from './run.ts';
+import { isClusterRun } from './run.ts';
+import type { RunSession } from './session/session.ts';
+import { nextSummary } from './nextSummary.ts';
+import { perRun } from './session/scoped.ts';
 
-const inTurn = oneAtATime();
+const inTurnOf = perRun(() => oneAtATime());
 
 /** Adds a master with as many replicas as most other shards have. */
-export function addShard(): Promise<boolean> {
-  return addNodes((now) => addShardInputs(now.summary.nodes, usualReplicaCount(now)));
+export function addShard(session: RunSession): Promise<boolean> {
+  return addNodes(session, (now) => addShardInputs(now.summary.nodes, usualReplicaCount(now)));
 }
 
-export function addReplica(master: NodeIndex): Promise<boolean> {
-  const isCluster = isClusterRun(runStore.getState());
-  return addNodes(({ summary }) => addReplicaInputs(summary.nodes, master, isCluster));
+export function addReplica(session: RunSession, master: NodeIndex): Promise<boolean> {
+  const isCluster = isClusterRun(session.state);
+  return addNodes(session, ({ summary }) => addReplicaInputs(summary.nodes, master, isCluster));
 }
 
-export function addSentinel(): Promise<boolean> {
-  return addNodes(({ summary }) => addSentinelInputs(summary.nodes));
+export function addSentinel(session: RunSession): Promise<boolean> {
+  return addNodes(session, ({ summary }) => addSentinelInputs(summary.nodes));
 }
 
-export function startOperation(operation: Operation): Promise<boolean> {
-  return giveAndPlay([startInput(operation)]);
+export function startOperation(session: RunSession, operation: Operation): Promise<boolean> {
+  return giveAndPlay(session, [startInput(operation)]);
 }
 
-export function stopOperation(id: number): Promise<boolean> {
-  return giveAndPlay([{ type: 'operation.stop', id }]);
+export function stopOperation(session: RunSession, id: number): Promise<boolean> {
+  return giveAndPlay(session, [{ type: 'operation.stop', id }]);
 }
 
 /** Returns the open run's nodes, or null if no run is open. */
-export function deploymentNow(): RunningDeployment | null {
-  const { summary } = runStore.getState();
-  return summary && { summary, facts: factsOfNow() };
+export function deploymentNow(session: RunSession): RunningDeployment | null {
+  const { summary } = session.state;
+  return summary && { summary, facts: factsOfNow(session) };
 }
 
 /**
  * The names and indices of new nodes come from the summary, so an addition waits until the summary
  * lists the nodes of the previous one.
  */
-function addNodes(inputsOf: (now: RunningDeployment) => readonly WorldInput[]): Promise<boolean> {
-  const { generation } = runStore.getState();
-  return inTurn(async () => {
-    const run = runStore.getState();
-    const now = deploymentNow();
-    if (now === null || run.isLive || run.generation !== generation) return false;
+function addNodes(
+  session: RunSession,
+  inputsOf: (now: RunningDeployment) => readonly WorldInput[],
+): Promise<boolean> {
+  return inTurnOf(session)(async () => {
+    const run = session.state;
+    const now = deploymentNow(session);
+    if (now === null || run.isLive || run.isClosed) return false;
     const inputs = inputsOf(now);
     const added = inputs.filter(({ type }) => type === 'process.add');
     const count = now.summary.nodes.length + added.length;
@@ -64,32 +69,21 @@ function addNodes(inputsOf: (now: RunningDeployment) => readonly WorldInput[]): 
       notify('error.tooManyNodes', 'bad', { max: NODES_MAX, given: count });
       return false;
     }
-    if (!(await giveAndPlay(inputs))) return false;
-    if (runStore.getState().summary?.nodes.length !== count) await nextSummary();
+    if (!(await giveAndPlay(session, inputs))) return false;
+    if (session.state.summary?.nodes.length !== count) await nextSummary(session);
     return true;
   });
 }
 
-/** Also resolves if the simulation crashes, after which no summary arrives. */
-function nextSummary(): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = runStore.subscribe(({ summary, phase }, before) => {
-      if (summary === before.summary && phase === before.phase) return;
-      stop();
-      resolve();
-    });
-  });
-}
-
 /** An operation takes virtual time, so a paused playground plays. A lesson controls its own playback. */
-async function giveAndPlay(inputs: readonly WorldInput[]): Promise<boolean> {
+async function giveAndPlay(session: RunSession, inputs: readonly WorldInput[]): Promise<boolean> {
   // A second click must not repeat the action of a lesson step.
-  if (isPlayingAction()) return false;
-  const wasSteered = watchPlaybackControl();
-  if (!(await giveTogether(inputs))) return false;
-  const { transport, isLive } = runStore.getState();
-  const isPlayground = !isLive && !isLessonOpen(lessonStore.getState());
+  if (isPlayingAction(session.workspace)) return false;
+  const wasSteered = watchPlaybackControl(session.workspace);
+  if (!(await giveTogether(session, inputs))) return false;
+  const { transport, isLive } = session.state;
+  const isPlayground = !isLive && !isLessonOpen(lessonStore.get(session.workspace));
   if (isPlayground && !transport.playing && !wasSteered())
-    void requestOrNotify('transport.play', null);
+    void requestOrNotify(session, 'transport.play', null);
   return true;
 }

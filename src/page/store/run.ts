@@ -2,8 +2,6 @@
  * The page's state of the run: its setup, the latest updates from the simulation worker, and any
  * crash.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { hasSlots } from '../../model/protocol/deployment.ts';
 import type { Diagnosis } from '../../model/protocol/Diagnosis.ts';
 import type { BranchSummary, TransportState, RequestError } from '../../model/protocol/messages.ts';
@@ -13,7 +11,6 @@ import type { TestFailure } from '../../model/protocol/TestFailure.ts';
 import type { RunSetup } from '../../model/protocol/RunSetup.ts';
 import type { RunSummary } from '../../model/protocol/Summary.ts';
 import type { ResilienceReport } from '../../model/protocol/ResilienceReport.ts';
-import type { TimedInput } from '../../model/protocol/WorldInput.ts';
 
 export interface RunState {
   /**
@@ -55,12 +52,9 @@ export interface RunState {
    * user's last action.
    */
   readonly resilience: ResilienceReport | 'asked' | null;
-  /** Incremented whenever a run is opened. A change invalidates everything that was drawn. */
-  readonly generation: number;
-  /**
-   * Identifies the run in the browser's history. Unlike `generation`, it stays the same when Back,
-   * Forward or a reload reopens the run.
-   */
+  /** Whether another run has replaced this one. */
+  readonly isClosed: boolean;
+  /** Identifies the run. It stays the same when Back, Forward or a reload reopens the run. */
   readonly visitId: string;
 }
 
@@ -76,7 +70,7 @@ const STOPPED: TransportState = {
   legsLeft: 0,
 };
 
-export const runStore = createStore<RunState>()(() => ({
+export const UNOPENED_RUN: RunState = {
   phase: 'loading',
   engineVersion: 0,
   isLive: false,
@@ -93,26 +87,17 @@ export const runStore = createStore<RunState>()(() => ({
   isTestNoteOpen: true,
   diagnosis: null,
   resilience: null,
-  generation: 0,
+  isClosed: false,
   visitId: '',
-}));
-
-/**
- * Returns all inputs in the current branch of the run's history, including those that a script has
- * scheduled for later.
- */
-export function inputsOfBranch(): readonly TimedInput[] {
-  const { branches, transport } = runStore.getState();
-  return branches.find(({ id }) => id === transport.branch)?.inputs ?? [];
-}
+};
 
 /**
  * Returns a key that changes whenever the user acts, opens another run, or switches to another
  * branch of the run's history. A change invalidates earlier analysis results.
  */
-export function historyKeyOf({ generation, branches, transport }: RunState): string {
+export function historyKeyOf({ visitId, branches, transport }: RunState): string {
   const counts = branches.map(({ inputs }) => inputs.length).join('+');
-  return `${generation}/${transport.branch}/${counts}`;
+  return `${visitId}/${transport.branch}/${counts}`;
 }
 
 /** Whether the run has had an input, such as a fault, or a failover. Some controls are useless before that. */
@@ -125,10 +110,6 @@ export function hasIncident({ branches, isLive, summary }: RunState): boolean {
 /** Whether the engine has crashed or its worker has died. */
 export function hasStopped({ phase }: Pick<RunState, 'phase'>): boolean {
   return phase === 'crashed' || phase === 'lost';
-}
-
-export function useRun<T>(select: (state: RunState) => T): T {
-  return useStore(runStore, select);
 }
 
 /** Whether the run uses Redis Cluster. If not, the page hides slots, gossip and elections. */

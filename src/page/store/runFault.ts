@@ -11,18 +11,18 @@ import {
   type FaultContext,
   type FaultActionPlan,
 } from './faultActions.ts';
-import { frames } from './link/link.ts';
 import { notify } from './notices.ts';
 import { readFacts } from './nodeFacts.ts';
 import { proposePartition } from './partitionProposal.ts';
-import { runStore } from './run.ts';
 import { targetsOf, selectionStore } from './selection.ts';
 import { allowedNow } from './challenge/rules.ts';
-import { isTestShown } from './challenge/shownTest.ts';
+import { isTestShown, shownTestStore } from './challenge/shownTest.ts';
+import type { RunSession } from './session/session.ts';
 
 /** Returns the current state of the nodes that a fault would affect. */
 export function faultContext(
-  group: readonly NodeIndex[] = selectionStore.getState().group,
+  session: RunSession,
+  group: readonly NodeIndex[] = selectionStore.get(session).group,
 ): FaultContext {
   const {
     faults = [],
@@ -30,8 +30,8 @@ export function faultContext(
     nodes = [],
     supervisor,
     application,
-  } = runStore.getState().summary ?? {};
-  const frame = frames.latest?.nodes;
+  } = session.state.summary ?? {};
+  const frame = session.frames.latest?.nodes;
   const facts = nodes.map((_, node) =>
     frame !== undefined && (node + 1) * NodeField.size <= frame.length
       ? readFacts(frame, node)
@@ -48,32 +48,40 @@ export function faultContext(
     nodeFaults,
     supervisor,
     hasApplication: application !== undefined,
-    accepts: behaviourOf().accepts,
-    hasSharedMachineOnly: hasSharedMachineOnly(runStore.getState()),
-    allows: allowedNow(),
+    accepts: behaviourOf(session.state.setup).accepts,
+    hasSharedMachineOnly: hasSharedMachineOnly(session.state),
+    allows: allowedNow(session.workspace),
   };
 }
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */
-export function contextOfKey(keys: string): FaultContext {
-  return faultContext(targetsOf(selectionStore.getState(), keys));
+export function contextOfKey(session: RunSession, keys: string): FaultContext {
+  return faultContext(session, targetsOf(selectionStore.get(session), keys));
 }
 
 export function planFault(
+  session: RunSession,
   action: FaultAction,
-  group: readonly NodeIndex[] = contextOfKey(FAULT_ACTION_SPECS[action].keys ?? '').group,
+  group: readonly NodeIndex[] = contextOfKey(session, FAULT_ACTION_SPECS[action].keys ?? '').group,
 ): FaultActionPlan {
-  return decideFault(action, faultContext(group));
+  return decideFault(action, faultContext(session, group));
 }
 
 /** Applies the fault to all target nodes at the same simulated time. An isolation is only proposed. */
-export async function runFault(action: FaultAction, group?: readonly NodeIndex[]): Promise<void> {
-  const plan = planFault(action, group);
+export async function runFault(
+  session: RunSession,
+  action: FaultAction,
+  group?: readonly NodeIndex[],
+): Promise<void> {
+  const plan = planFault(session, action, group);
   if (!plan.canAct) {
-    notify(`whyNot_${isTestShown() ? 'testShown' : plan.whyNot}`, 'info');
+    notify(
+      `whyNot_${isTestShown(shownTestStore.get(session.workspace)) ? 'testShown' : plan.whyNot}`,
+      'info',
+    );
     return;
   }
   const [first] = plan.inputs;
-  if (first?.type === 'link.cut') return proposePartition([first.from, first.to]);
-  await giveTogether(plan.inputs);
+  if (first?.type === 'link.cut') return proposePartition(session, [first.from, first.to]);
+  await giveTogether(session, plan.inputs);
 }

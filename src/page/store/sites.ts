@@ -8,8 +8,8 @@ import type { RunSetup, SitesSetup } from '../../model/protocol/RunSetup.ts';
 import { nodesBySite, spreadOverSites } from '../../model/formats/setup/sites.ts';
 import type { NodeIndex } from '../../model/protocol/WorldInput.ts';
 import { INSTANCES_MAX } from '../../model/protocol/limits.ts';
-import { runStore } from './run.ts';
 import { isRemoved } from '../../model/protocol/deployment.ts';
+import type { RunSession } from './session/session.ts';
 
 export const SITE_ACTIONS = ['powerCut', 'powerOn', 'isolate'] as const;
 
@@ -20,8 +20,8 @@ export interface Site {
 }
 
 /** Returns the sites that contain at least one node. */
-export function sitesOfRun(): readonly Site[] {
-  const { setup, summary } = runStore.getState();
+export function sitesOfRun(session: RunSession): readonly Site[] {
+  const { setup, summary } = session.state;
   const sites = setup === null ? [] : nodesBySite(setup, summary?.nodes.length);
   return sites
     .map((nodes) => nodes.filter((node) => !isRemoved(summary?.nodes[node])))

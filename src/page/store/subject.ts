@@ -3,26 +3,30 @@ import type { Subject } from '../../analysis/runs/headline/showsLoad.ts';
 import { hidesCause } from './challenge/rules.ts';
 import { isTrafficOpen, layoutStore, useLayout } from './layout.ts';
 import { isLessonOpen, lessonStore, shownParts, useLesson } from './lesson/lesson.ts';
-import { runStore, useRun } from './run.ts';
 import { presentWorkload } from './presentWorkload.ts';
+import type { RunSession } from './session/session.ts';
+import { useRun, useSession } from './session/context.ts';
 
-export function wantedSubject(): Subject {
-  const lesson = lessonStore.getState();
+export function wantedSubject(session: RunSession): Subject {
+  const lesson = lessonStore.get(session.workspace);
   const shown = shownParts(lesson);
   if (shown !== null) return shown.includes('load') ? 'load' : 'writes';
   // A change of subject would reveal the cause that the learner has to find.
   if (hidesCause(lesson))
-    return runStore.getState().setup?.serverSize === 'small' ? 'automatic' : 'writes';
+    return session.state.setup?.serverSize === 'small' ? 'automatic' : 'writes';
   if (isLessonOpen(lesson)) return 'automatic';
   const layout = layoutStore.getState();
-  return layout.subject === 'automatic' && isTrafficOpen(layout) && !presentWorkload()?.application
+  return layout.subject === 'automatic' &&
+    isTrafficOpen(layout) &&
+    !presentWorkload(session)?.application
     ? 'load'
     : layout.subject;
 }
 
 export function useWantedSubject(): Subject {
-  useLesson(wantedSubject);
-  return useLayout(wantedSubject);
+  const session = useSession();
+  useLesson(() => wantedSubject(session));
+  return useLayout(() => wantedSubject(session));
 }
 
 /**

@@ -16,26 +16,26 @@ import {
 } from '../../model/protocol/servers/serverNames.ts';
 import { applyOpenedRun, requestOrNotify, watchPlaybackControl } from './actions.ts';
 import { rememberServer } from './chosenServer.ts';
-import { askHost, isReplacingRun, whenRunIsReplaced } from './link/link.ts';
 import { notify } from './notices.ts';
 import { oneAtATime } from './oneAtATime.ts';
-import { runStore } from './run.ts';
 import { selectionStore } from './selection.ts';
+import type { RunSession, Workspace } from './session/session.ts';
+import { perRun, perWorkspace } from './session/scoped.ts';
 
-/** The open run's setup with the directives that were left out, and that run's `generation`. */
-let complete: { readonly setup: RunSetup; readonly generation: number } | null = null;
+/** The run's setup with the directives that were left out. */
+const completeOf = perRun(() => ({ setup: null as RunSetup | null }));
+const inTurnOf = perWorkspace(oneAtATime);
 
-const inTurn = oneAtATime();
-
-export function switchServer(server: ServerName): Promise<void> {
-  return inTurn(async () => {
-    await whenRunIsReplaced();
-    const { setup: open, generation } = runStore.getState();
+export function switchServer(workspace: Workspace, server: ServerName): Promise<void> {
+  return inTurnOf(workspace)(async () => {
+    await workspace.whenRunIsReplaced();
+    const { session } = workspace;
+    const open = session.state.setup;
     if (open === null) return;
     rememberServer(server);
     if (server === (open.server ?? DEFAULT_SERVER)) return;
-    const setup = complete?.generation === generation ? complete.setup : open;
-    await openSupported(withServer(setup, server), (one) => changeSetup(one, generation));
+    const setup = completeOf(session).setup ?? open;
+    await openSupported(workspace, withServer(setup, server), (one) => changeSetup(session, one));
   });
 }
 
@@ -44,17 +44,18 @@ export function switchServer(server: ServerName): Promise<void> {
  *
  * @returns false if the setup was rejected, or if the user has opened another run in the meantime
  */
-async function changeSetup(setup: RunSetup, generation: number): Promise<boolean> {
-  if (isReplacingRun() || generation !== runStore.getState().generation) return false;
-  const wasSteered = watchPlaybackControl();
+async function changeSetup(session: RunSession, setup: RunSetup): Promise<boolean> {
+  const { workspace } = session;
+  if (workspace.isReplacingRun || session.state.isClosed) return false;
+  const wasSteered = watchPlaybackControl(workspace);
   if (setup.processes.length > FEW_NODES_MAX) notify('starting');
-  const answer = await requestOrNotify('run.changeSetup', { setup });
+  const answer = await requestOrNotify(workspace.session, 'run.changeSetup', { setup });
   if (!answer.ok) return false;
   // The nodes are the same, and a shortcut must still act on the node that the user selected.
-  const { node, group, link } = selectionStore.getState();
-  applyOpenedRun(answer.value);
-  selectionStore.setState({ node, group, link });
-  if (!wasSteered()) void requestOrNotify('transport.play', null);
+  const { node, group, link } = selectionStore.get(workspace.session);
+  applyOpenedRun(workspace, answer.value);
+  selectionStore.set(workspace.session, { node, group, link });
+  if (!wasSteered()) void requestOrNotify(workspace.session, 'transport.play', null);
   return true;
 }
 
@@ -64,20 +65,21 @@ async function changeSetup(setup: RunSetup, generation: number): Promise<boolean
  * @returns false if the setup was rejected
  */
 export async function openSupported(
+  workspace: Workspace,
   wanted: RunSetup | CountedSetup,
   open: (setup: RunSetup) => Promise<boolean>,
 ): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
-  const lacking = await lackingLines(setup);
+  const lacking = await lackingLines(workspace, setup);
   if (!(await open(lacking.length === 0 ? setup : without(setup, lacking)))) return false;
-  complete = { setup, generation: runStore.getState().generation };
+  completeOf(workspace.session).setup = setup;
   notifyLacking(setup, lacking);
   return true;
 }
 
 /** Removes the directives that only other servers have, and tells the user about them. */
-export async function withoutLacking(setup: RunSetup): Promise<RunSetup> {
-  const lacking = await lackingLines(setup);
+export async function withoutLacking(workspace: Workspace, setup: RunSetup): Promise<RunSetup> {
+  const lacking = await lackingLines(workspace, setup);
   notifyLacking(setup, lacking);
   return without(setup, lacking);
 }
@@ -93,13 +95,13 @@ interface Line {
   readonly value: string;
 }
 
-async function lackingLines(setup: RunSetup): Promise<readonly Line[]> {
+async function lackingLines(workspace: Workspace, setup: RunSetup): Promise<readonly Line[]> {
   const { config, processes, server = DEFAULT_SERVER } = setup;
   const all = [config, ...processes.map((process) => process.config ?? {})].flatMap((one) =>
     Object.entries(one).map(([name, value]) => [`${name}\n${value}`, { name, value }] as const),
   );
   const lines = [...new Map(all).values()].slice(0, CONFIG_LINES_MAX);
-  const answer = await askHost('config.read', lines);
+  const answer = await workspace.ask('config.read', lines);
   return lines.filter(
     (_, at) => answer.ok && answer.value[at]?.servers?.includes(server) === false,
   );

@@ -1,6 +1,6 @@
 /** Whether the player shows the slider of the failure detection timeout. */
-import { createStore } from 'zustand/vanilla';
-import { runStore } from './run.ts';
+import type { RunSession } from './session/session.ts';
+import { createRunStore } from './session/scoped.ts';
 
 interface TimeoutSlider {
   readonly isOpen: boolean;
@@ -8,19 +8,15 @@ interface TimeoutSlider {
   readonly opener: HTMLElement | null;
 }
 
-export const timeoutSliderStore = createStore<TimeoutSlider>()(() => ({
+export const timeoutSliderStore = createRunStore<TimeoutSlider>(() => ({
   isOpen: false,
   opener: null,
 }));
 
-runStore.subscribe(({ generation }, previous) => {
-  if (generation !== previous.generation) closeTimeoutSlider();
-});
-
-export function toggleTimeoutSlider(opener: HTMLElement | null): void {
-  timeoutSliderStore.setState(({ isOpen }) => ({ isOpen: !isOpen, opener }));
+export function toggleTimeoutSlider(session: RunSession, opener: HTMLElement | null): void {
+  timeoutSliderStore.set(session, ({ isOpen }) => ({ isOpen: !isOpen, opener }));
 }
 
-export function closeTimeoutSlider(): void {
-  timeoutSliderStore.setState({ isOpen: false, opener: null });
+export function closeTimeoutSlider(session: RunSession): void {
+  timeoutSliderStore.set(session, { isOpen: false, opener: null });
 }

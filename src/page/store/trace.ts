@@ -3,9 +3,10 @@
  * copying up to 100,000 events on every append would be too slow. `version` signals changes to
  * React.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { TraceEvent } from '../../model/protocol/Trace.ts';
+import type { RunSession } from './session/session.ts';
+import { createRunStore } from './session/scoped.ts';
+import { useScopedStore } from './session/context.ts';
 
 export class TraceList {
   /** Ordered by `seq`, and therefore by time. Must not be modified from outside this class. */
@@ -99,30 +100,31 @@ export interface TraceState {
   readonly list: TraceList;
   /** Incremented on every append or reset. */
   readonly version: number;
-  /** Incremented only on a reset, which invalidates everything cached by `seq`. */
+  /** Changes only on a reset or with the run, which invalidates everything cached by `seq`. */
   readonly epoch: number;
 }
 
-export const traceStore = createStore<TraceState>()(() => ({
+export const traceStore = createRunStore<TraceState>((_session, previous) => ({
   list: new TraceList(),
   version: 0,
-  epoch: 0,
+  epoch: (previous?.epoch ?? -1) + 1,
 }));
 
 export function useTrace<T>(select: (state: TraceState) => T): T {
-  return useStore(traceStore, select);
+  return useScopedStore(traceStore, select);
 }
 
 export function applyTrace(
+  session: RunSession,
   events: readonly TraceEvent[],
   reset: boolean,
   droppedBefore: number,
   causes?: readonly TraceEvent[],
 ): void {
-  const { list, version, epoch } = traceStore.getState();
+  const { list, version, epoch } = traceStore.get(session);
   if (reset) list.reset();
   list.append(events, causes);
   list.dropBefore(droppedBefore);
   if (reset || events.length > 0)
-    traceStore.setState({ version: version + 1, epoch: reset ? epoch + 1 : epoch });
+    traceStore.set(session, { version: version + 1, epoch: reset ? epoch + 1 : epoch });
 }

@@ -1,6 +1,6 @@
 import { profileNamed } from '../../model/protocol/servers/profiles.ts';
 import { commonServer } from './nodeServers.ts';
-import { useRun } from './run.ts';
+import { useRun } from './session/context.ts';
 
 /**
  * Returns the node on which the simulated server starts an atomic slot migration, or null if that

@@ -7,10 +7,10 @@
  */
 import type { BranchTree } from '../../model/protocol/messages.ts';
 import type { RunSetup } from '../../model/protocol/RunSetup.ts';
-import { isReplacingRun } from './link/link.ts';
-import { runStore, type RunState } from './run.ts';
+import type { RunState } from './run.ts';
 import { runClock } from './time/runClock.ts';
 import { guidedStore, type FirstMinutePosition } from './you/guided.ts';
+import type { Workspace } from './session/session.ts';
 
 interface Visit extends Pick<RunState, 'engineVersion' | 'sharedNote' | 'sharedTitle'> {
   readonly run: BranchTree & { readonly setup: RunSetup };
@@ -35,25 +35,29 @@ export function newVisitId(): string {
 }
 
 /** Saves the open run as the page currently shows it, or else as it showed an earlier state. */
-export function saveOpenVisit(state?: RunState): void {
-  const run = state ?? runStore.getState();
+export function saveOpenVisit(workspace: Workspace, state?: RunState): void {
+  const run = state ?? workspace.session.state;
   const { branches, transport } = run;
-  if ((state === undefined && isReplacingRun()) || branches.length === 0) return;
+  if ((state === undefined && workspace.isReplacingRun) || branches.length === 0) return;
   const { branch } = transport;
-  const { nowUs, headUs } = state?.transport ?? runClock();
+  const { nowUs, headUs } = state?.transport ?? runClock(workspace.session);
   const current = branches.map((one) =>
     one.id === branch ? { ...one, headUs: Math.max(one.headUs, headUs) } : one,
   );
-  saveVisit({ branches: current, branch, atUs: nowUs }, run);
+  saveVisit(workspace, { branches: current, branch, atUs: nowUs }, run);
 }
 
 /** Saves the open run with the given branches and position. */
-export function saveVisit(tree: BranchTree, run = runStore.getState()): void {
+export function saveVisit(
+  workspace: Workspace,
+  tree: BranchTree,
+  run = workspace.session.state,
+): void {
   const { phase, visitId, setup, engineVersion, sharedNote, sharedTitle } = run;
   if (phase !== 'running' || setup === null) return;
   const { testFailure, isTestNoteOpen } = run;
   const test = testFailure && { test: { testFailure, isTestNoteOpen } };
-  const firstMinute = guidedStore.getState().position;
+  const firstMinute = guidedStore.get(workspace.session).position;
   const notes = { sharedNote, sharedTitle, ...test, ...(firstMinute && { firstMinute }) };
   putVisit(visitId, { run: { ...tree, setup }, engineVersion, ...notes });
 }
@@ -70,9 +74,9 @@ export function putVisit(visitId: string, visit: Visit): void {
 }
 
 /** @returns null if the run is no longer kept, or if another version of the engine simulated it */
-export function findVisit(id: string): Visit | null {
+export function findVisit(workspace: Workspace, id: string): Visit | null {
   const visit = visits.get(id) ?? readStored(PREFIX + id);
-  return visit?.engineVersion === runStore.getState().engineVersion ? visit : null;
+  return visit?.engineVersion === workspace.session.state.engineVersion ? visit : null;
 }
 
 function readStored(key: string): Visit | null {

@@ -2,9 +2,9 @@
  * Draws a small line chart on a canvas, with a hairline grid, labels with units, and lines
  * distinguished by their dash pattern.
  */
-import type { Surface } from './LiveCanvas.tsx';
 import { SMALL_TEXT_PX } from './textScale.ts';
 import { withAlpha } from './withAlpha.ts';
+import type { Surface } from './Surface.ts';
 
 export interface ChartLine {
   /** The line's x, y pairs within the plot. NaN starts a new segment. */

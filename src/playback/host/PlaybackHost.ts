@@ -119,6 +119,7 @@ export class PlaybackHost implements HostContext {
     session.replaced = replaced;
     this.session = session;
     this.opening = null;
+    this.port.post({ kind: 'event', name: 'run.replaced', payload: null }, []);
     return session;
   }
 

@@ -105,6 +105,7 @@ export function recordOpening(
     request,
     answer,
     messages: messages
+      .filter(({ message }) => message.name !== 'run.replaced')
       .filter(({ message }) => message.name !== 'transport.state' || message.payload.playing)
       .map(({ atMs, message }) => ({ atMs: sinceMs(atMs), message })),
   };

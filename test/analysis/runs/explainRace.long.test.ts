@@ -9,6 +9,7 @@ import { openPage } from '../../../tools/screen/openPage.ts';
 import { startWords } from '../../../tools/screen/startWords.ts';
 import { judgeRaces } from '../../../tools/screen/tabs/judgeRaces.ts';
 import { storyOf } from '../../support/recordedStory.ts';
+import { workspace } from '../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -18,7 +19,7 @@ function play(world: LessonWorld, script: readonly string[], timesS: readonly nu
   const run = new RecordedRun({ ...setup, seed });
   for (const { atUs, input } of inputs) run.runTo(atUs).give(input);
   return timesS.map((atS) => {
-    const page = openPage(run.runTo(Math.round(atS * 1e6)), 0);
+    const page = openPage(workspace.session, run.runTo(Math.round(atS * 1e6)), 0);
     const judgements = judgeRaces(page.summary, run);
     expect(judgements.filter(({ why }) => why !== null)).toEqual([]);
     return { ...page.summary, failover: failoversOf(page.summary).at(-1), judgements };

@@ -31,8 +31,7 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
       for (const value of values.keys()) {
         const { run, steps } = await playFigure(figure, value);
         plays.set(value, steps);
-        if (value === initial)
-          inputs = (await run.link.ask('branch.list', null)).at(-1)?.inputs ?? [];
+        if (value === initial) inputs = (await run.ask('branch.list', null)).at(-1)?.inputs ?? [];
       }
     });
 

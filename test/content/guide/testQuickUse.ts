@@ -36,7 +36,7 @@ export function testQuickUse(share: 'sample' | 'others'): void {
       await run.start(initial);
       while (run.state.status === 'asking' || run.state.status === 'paused') {
         run.press();
-        await run.link.until(() => run.state.status !== 'playing');
+        await run.until(() => run.state.status !== 'playing');
       }
 
       expect(run.state).toMatchObject({ status, link });

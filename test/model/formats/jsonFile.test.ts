@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { dropFiles } from '../../../src/page/files/droppedFile.ts';
 import { isJsonFile, readJsonFile } from '../../../src/model/formats/jsonFile.ts';
 import { noticeStore } from '../../../src/page/store/notices.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const TEXT = '{\n  "name": "mine", "title": "谁"\n}\n';
 
@@ -31,7 +32,7 @@ test('a lesson in a legacy code page is rejected rather than garbled', async () 
   const gbk = [0xcb, 0xad, 0xbb, 0xe1];
   const bytes = [...Buffer.from('{"says":"'), ...gbk, ...Buffer.from('"}')];
 
-  await dropFiles([new File([Uint8Array.from(bytes)], 'mine.json')]);
+  await dropFiles(workspace, [new File([Uint8Array.from(bytes)], 'mine.json')]);
 
   expect(noticeStore.getState().latest).toMatchObject({
     code: 'lessonBad',

@@ -4,6 +4,7 @@ import { tarOf } from '../../support/tarOf.ts';
 import { binaryKind } from '../../../src/model/formats/binaryKind.ts';
 import { dropFiles } from '../../../src/page/files/droppedFile.ts';
 import { noticeStore, type PageNotice } from '../../../src/page/store/notices.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const fileOf = (bytes: string | Buffer, name = 'a') =>
   new File([Uint8Array.from(Buffer.from(bytes as string, 'latin1'))], name);
@@ -44,7 +45,9 @@ async function noticesOf(act: () => Promise<void>): Promise<readonly Partial<Pag
 
 test('several unsupported files of one kind get a single notice', async () => {
   const packed = ['1', '2', '3', '4'].map((name) => fileOf(gzipSync('x'), `${name}.gz`));
-  const notices = await noticesOf(() => dropFiles([...packed, fileOf('%PDF-1.7', 'a.pdf')]));
+  const notices = await noticesOf(() =>
+    dropFiles(workspace, [...packed, fileOf('%PDF-1.7', 'a.pdf')]),
+  );
 
   expect(notices).toEqual([
     { code: 'file_packed', params: { names: '1.gz, 2.gz, 3.gz, …' } },
@@ -58,7 +61,7 @@ test('a folder, which no page can read, is named', async () => {
     throw new DOMException('A requested file could not be read', 'NotReadableError');
   };
 
-  expect(await noticesOf(() => dropFiles([folder]))).toEqual([
+  expect(await noticesOf(() => dropFiles(workspace, [folder]))).toEqual([
     { code: 'file_unreadable', params: { names: 'data' } },
   ]);
 });
@@ -67,7 +70,7 @@ test('a command file over the limit is rejected with its size and is not read', 
   const long = fileOf(`GET a\n${' '.repeat(9 * 2 ** 20)}`, 'monitor.txt');
   long.arrayBuffer = () => Promise.reject(new Error('it was read'));
 
-  expect(await noticesOf(() => dropFiles([long]))).toEqual([
+  expect(await noticesOf(() => dropFiles(workspace, [long]))).toEqual([
     { code: 'fileTooLarge', params: { name: 'monitor.txt', size: 9.1, max: 8 } },
   ]);
 });

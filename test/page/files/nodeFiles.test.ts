@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { uploadFiles } from '../../../src/page/files/nodeFiles.ts';
 import { noticeStore } from '../../../src/page/store/notices.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const MEGABYTE = 2 ** 20;
 const fileOf = (bytes: Buffer, name: string) => new File([Uint8Array.from(bytes)], name);
@@ -28,6 +29,6 @@ test.each([
     { code: 'file_zip', params: { names: 'dump.zip' } },
   ],
 ])('%s that no node would accept is rejected before any request', async (_, files, notice) => {
-  expect(await uploadFiles(0, files)).toBe(false);
+  expect(await uploadFiles(workspace, 0, files)).toBe(false);
   expect(noticeStore.getState().latest).toMatchObject(notice);
 });

@@ -5,9 +5,9 @@ import { readPairLink } from '../../../src/model/formats/runs/pairLink.ts';
 import { readSettings } from '../../../src/model/formats/settings/readSettings.ts';
 import { DEFAULT_SETUP } from '../../../src/model/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../../src/model/formats/setup/expandSetup.ts';
-import { runStore } from '../../../src/page/store/run.ts';
 import { tableOf, trySetting } from '../../../src/page/store/test/table.ts';
 import { testStore, type Test } from '../../../src/page/store/test/test.ts';
+import { workspace } from '../../support/workspace.ts';
 
 async function sharedTest(): Promise<{ shared: Test; link: string }> {
   const { setup } = readSettings(expandSetup(DEFAULT_SETUP), 'masterauth Hunter2Secret');
@@ -16,7 +16,7 @@ async function sharedTest(): Promise<{ shared: Test; link: string }> {
     ...tableOf({ setup, inputs: [], atUs: 0, isBroken: true }),
   };
   shared.failures = shared.failures.slice(0, 2);
-  await trySetting(shared, 'cluster-node-timeout 5000');
+  await trySetting(workspace, shared, 'cluster-node-timeout 5000');
   return { shared, link: must(linkOfTest(shared), 'the test has a link') };
 }
 
@@ -24,7 +24,7 @@ test('a link reopens the failures, both columns and the errors, without the pass
   const { link } = await sharedTest();
 
   // Punctuation makes it another link than the one that this tab has written.
-  expect(openTestLink(`${link})`)).toBe(true);
+  expect(openTestLink(workspace, `${link})`)).toBe(true);
   expect(testStore.getState().test).toMatchObject({
     name: 'compose.yml',
     failures: [{ id: 'kill' }, { id: 'hang' }],
@@ -44,8 +44,8 @@ test('a link reopens the failures, both columns and the errors, without the pass
 test('a link of this tab returns to the same test, and a truncated one is refused', async () => {
   const { shared, link } = await sharedTest();
 
-  expect(openTestLink(link)).toBe(true);
+  expect(openTestLink(workspace, link)).toBe(true);
   expect(testStore.getState().test).toBe(shared);
-  expect(openTestLink(link.slice(0, -20))).toBe(false);
-  expect(runStore.getState().linkError?.code).toBe('linkDamaged');
+  expect(openTestLink(workspace, link.slice(0, -20))).toBe(false);
+  expect(workspace.session.state.linkError?.code).toBe('linkDamaged');
 });

@@ -3,17 +3,18 @@ import { summarize } from '../../../src/simulator/engine/observers/summarize.ts'
 import { behaviourOf, hasSharedMachineOnly } from '../../../src/page/store/behaviourOf.ts';
 import { offersUpgrade } from '../../../src/page/store/faultActions.ts';
 import { offersAdding } from '../../../src/page/store/offersOperations.ts';
-import { isClusterRun, runStore } from '../../../src/page/store/run.ts';
+import { isClusterRun } from '../../../src/page/store/run.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { Lab } from '../../support/terminal/Lab.ts';
+import { workspace } from '../../support/workspace.ts';
 
 function readOffers({ world }: Lab | ObservedRun) {
-  runStore.setState({ setup: world.shared.setup, summary: summarize(world, []) });
+  workspace.session.setState({ setup: world.shared.setup, summary: summarize(world, []) });
   return {
-    isCluster: isClusterRun(runStore.getState()),
-    addsNodes: offersAdding(),
-    upgrades: offersUpgrade({ accepts: behaviourOf().accepts }),
-    sharesMachine: hasSharedMachineOnly(runStore.getState()),
+    isCluster: isClusterRun(workspace.session.state),
+    addsNodes: offersAdding(workspace.session),
+    upgrades: offersUpgrade({ accepts: behaviourOf(workspace.session.state.setup).accepts }),
+    sharesMachine: hasSharedMachineOnly(workspace.session.state),
   };
 }
 

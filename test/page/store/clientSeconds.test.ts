@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClientSecond } from '../../../src/model/protocol/messages.ts';
 import { applyClientSeconds, onClientSeconds } from '../../../src/page/store/clientSeconds.ts';
+import { workspace } from '../../support/workspace.ts';
 
 function secondsFrom(first: number, count: number): readonly ClientSecond[] {
   return Array.from({ length: count }, (_, at) => ({
@@ -14,12 +15,12 @@ function secondsFrom(first: number, count: number): readonly ClientSecond[] {
 }
 
 test('a run of several days keeps its last hour of samples', () => {
-  applyClientSeconds({ seconds: secondsFrom(1, 1_000), reset: true });
+  applyClientSeconds(workspace.session, { seconds: secondsFrom(1, 1_000), reset: true });
   for (let first = 1_001; first < 200_000; first += 500)
-    applyClientSeconds({ seconds: secondsFrom(first, 500), reset: false });
+    applyClientSeconds(workspace.session, { seconds: secondsFrom(first, 500), reset: false });
 
   const known: ClientSecond[] = [];
-  onClientSeconds(({ seconds }) => known.push(...seconds));
+  onClientSeconds(workspace.session, ({ seconds }) => known.push(...seconds));
   expect(known).toHaveLength(3_600);
   expect(known.at(-1)?.second).toBe(200_000);
 });

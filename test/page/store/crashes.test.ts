@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TimedInput, WorldInput } from '../../../src/model/protocol/WorldInput.ts';
 import { crashOf, latestCrash } from '../../../src/page/store/crashes.ts';
-import { runStore } from '../../../src/page/store/run.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const crash = (process: number): WorldInput => ({
   type: 'process.crash',
@@ -12,7 +12,7 @@ const crash = (process: number): WorldInput => ({
 });
 
 function at(nowUs: number, ...inputs: TimedInput[]) {
-  const { transport } = runStore.getInitialState();
+  const { transport } = workspace.session.store.getInitialState();
   const branch = { id: 0, parent: -1, forkedAtUs: 0, headUs: 99, inputs };
   return { branches: [branch], transport: { ...transport, nowUs } };
 }

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { runJobs } from '../../../src/analysis/runs/experiments/Workers.ts';
 import { provideBackgroundHost } from '../../../src/page/store/link/backgroundHost.ts';
-import { runStore } from '../../../src/page/store/run.ts';
 import {
   acquirePool,
   keepPoolWarm,
@@ -13,6 +12,7 @@ import {
   stopPlaying,
 } from '../../../src/page/store/manyRuns/manyRuns.ts';
 import { answered } from '../../support/manyRuns.ts';
+import { workspace } from '../../support/workspace.ts';
 
 let workers = { started: 0, ended: 0 };
 
@@ -28,36 +28,36 @@ beforeEach(() => {
 afterEach(() => {
   vi.unstubAllGlobals();
   manyRunsStore.setState(manyRunsStore.getInitialState());
-  runStore.setState(runStore.getInitialState());
+  workspace.session.setState(workspace.session.store.getInitialState());
   provideBackgroundHost(() => expect.unreachable());
 });
 
 function setPlaying(playing: boolean): void {
-  runStore.setState(({ transport }) => ({ transport: { ...transport, playing } }));
+  workspace.session.setState(({ transport }) => ({ transport: { ...transport, playing } }));
 }
 
 test('workers are kept after an answer, replaced after a stop, and ended by their last user', () => {
-  const closeView = keepPoolWarm();
-  acquirePool();
-  releasePool('finished');
+  const closeView = keepPoolWarm(workspace);
+  acquirePool(workspace);
+  releasePool(workspace, 'finished');
   expect(workers).toEqual({ started: 3, ended: 0 });
 
-  acquirePool();
-  releasePool('aborted');
+  acquirePool(workspace);
+  releasePool(workspace, 'aborted');
   expect(workers).toEqual({ started: 6, ended: 3 });
 
-  acquirePool();
+  acquirePool(workspace);
   closeView();
   expect(workers).toEqual({ started: 6, ended: 3 });
-  releasePool('finished');
+  releasePool(workspace, 'finished');
   expect(workers).toEqual({ started: 6, ended: 6 });
 });
 
 test('running more seeds keeps the finished runs', async () => {
   manyRunsStore.setState({ experiment: await answered({ seeds: 2 }), fullSeeds: 100 });
 
-  playFullSeeds();
-  stopPlaying();
+  playFullSeeds(workspace);
+  stopPlaying(workspace);
 
   expect(manyRunsStore.getState().experiment?.many).toMatchObject({
     done: 2,
@@ -76,13 +76,13 @@ test('jobs leave one core free only while the open run is playing', async () => 
     }
   }
 
-  await runJobs(acquirePool(), jobs(), async (phase) => {
+  await runJobs(acquirePool(workspace), jobs(), async (phase) => {
     peaks[phase] = Math.max(peaks[phase] ?? 0, ++running);
     await Promise.resolve();
     running--;
     return null;
   });
-  releasePool('finished');
+  releasePool(workspace, 'finished');
 
   expect(peaks).toEqual([3, 2, 3]);
 });

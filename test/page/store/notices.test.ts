@@ -1,18 +1,19 @@
 import { beforeEach, expect, test } from 'vitest';
 import { DEFAULT_SETUP } from '../../../src/model/formats/setup/defaultSetup.ts';
 import { openRun, switchBranch, togglePlaying } from '../../../src/page/store/actions.ts';
-import { connectHost } from '../../../src/page/store/link/link.ts';
 import { noticeStore, notify } from '../../../src/page/store/notices.ts';
 import { selectNode } from '../../../src/page/store/selection.ts';
 import { FakeHost } from '../../support/fakeHost.ts';
+import { workspace } from '../../support/workspace.ts';
+import { connectHost } from '../../../src/page/store/session/connectHost.ts';
 
 beforeEach(async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
 });
 
 function activeCodes(): readonly string[] {
@@ -39,14 +40,14 @@ test('a repeated message reuses its notice', () => {
 test('a notice about an unavailable action clears when the selection changes', () => {
   notify('whyNot_nothingSelected');
   notify('copied');
-  selectNode(3);
+  selectNode(workspace.session, 3);
 
   expect(activeCodes()).toEqual(['copied']);
 });
 
 test('an error notice clears on the next action', async () => {
   notify('error.input.impossible', 'bad');
-  togglePlaying();
+  togglePlaying(workspace.session);
   await Promise.resolve();
   await Promise.resolve();
 
@@ -55,16 +56,16 @@ test('an error notice clears on the next action', async () => {
 
 test('the new-branch notice clears when another branch is chosen, not on the next action', async () => {
   notify('branched');
-  selectNode(2);
+  selectNode(workspace.session, 2);
   expect(activeCodes()).toEqual(['branched']);
-  switchBranch(0);
+  switchBranch(workspace.session, 0);
   expect(activeCodes()).toEqual([]);
 });
 
 test('all notices clear with their run', async () => {
   for (const code of ['branched', 'linkTooLong', 'fileOther', 'copied', 'untilNone']) notify(code);
   expect(activeCodes()).toHaveLength(5);
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
 
   expect(activeCodes()).toEqual([]);
 });

@@ -6,27 +6,28 @@ import {
   selectionStore,
   selectNode,
 } from '../../../src/page/store/selection.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const nodesOf = (length: number) => Array.from({ length }, () => ({}));
 
-beforeEach(clearSelection);
+beforeEach(() => clearSelection(workspace.session));
 
 test('rewinding to before a node joined deselects it', () => {
-  selectNode(6);
-  keepSelected(nodesOf(7));
-  expect(selectionStore.getState().node).toBe(6);
-  keepSelected(nodesOf(6));
-  expect(selectionStore.getState()).toMatchObject({ node: null, group: [] });
+  selectNode(workspace.session, 6);
+  keepSelected(workspace.session, nodesOf(7));
+  expect(selectionStore.get(workspace.session).node).toBe(6);
+  keepSelected(workspace.session, nodesOf(6));
+  expect(selectionStore.get(workspace.session)).toMatchObject({ node: null, group: [] });
 });
 
 test('a group selection keeps the nodes that still exist', () => {
-  selectGroup([1, 6, 2]);
-  keepSelected(nodesOf(6));
-  expect(selectionStore.getState()).toMatchObject({ node: 1, group: [1, 2] });
+  selectGroup(workspace.session, [1, 6, 2]);
+  keepSelected(workspace.session, nodesOf(6));
+  expect(selectionStore.get(workspace.session)).toMatchObject({ node: 1, group: [1, 2] });
 });
 
 test('a removed node is deselected', () => {
-  selectNode(1);
-  keepSelected([{}, { membership: 'removed' }]);
-  expect(selectionStore.getState().node).toBeNull();
+  selectNode(workspace.session, 1);
+  keepSelected(workspace.session, [{}, { membership: 'removed' }]);
+  expect(selectionStore.get(workspace.session).node).toBeNull();
 });

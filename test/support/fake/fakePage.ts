@@ -3,8 +3,9 @@
  */
 import { startPage } from '../../../src/page/app/startup/startPage.tsx';
 import { FakeHost } from '../fakeHost.ts';
+import { workspace } from '../workspace.ts';
 
-void startPage(() => {
+void startPage(workspace, () => {
   const host = new FakeHost();
   setTimeout(() => host.start(), 0);
   return host;

@@ -11,11 +11,13 @@ import { initLanguage } from '../../../src/page/app/strings/language.ts';
 import type { CountedSetup } from '../../../src/model/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/model/formats/setup/expandSetup.ts';
 import { openRun } from '../../../src/page/store/actions.ts';
-import { onFrame } from '../../../src/page/store/link/frameLoop.ts';
-import { connectHost } from '../../../src/page/store/link/link.ts';
 import { readOverdueFacts } from '../../../src/page/store/nodeFacts.ts';
 import { NO_WAIT, longTrace, recordedPhases, recordedFailover } from '../traceFixtures.ts';
 import { ReplayPort } from './ReplayPort.ts';
+import { onTick } from '../../../src/page/store/link/frameLoop.ts';
+import { workspace } from '../workspace.ts';
+import { connectHost } from '../../../src/page/store/session/connectHost.ts';
+import { OpenRun } from '../../../src/page/app/OpenRun.tsx';
 
 const asked = new URLSearchParams(location.search);
 const number = (name: string, otherwise: number): number => Number(asked.get(name) ?? otherwise);
@@ -81,24 +83,26 @@ async function show(): Promise<void> {
   const endUs = long > 0 ? (events.at(-1)?.atUs ?? 0) : 17_000_000;
   const port = new ReplayPort({ setup: expandSetup(setup), events, failovers: failoversAt, endUs });
   await initLanguage(asked.get('lang') ?? 'en');
-  const ready = connectHost(port);
+  const ready = connectHost(workspace, port);
   port.start();
   await ready;
-  await openRun(setup);
+  await openRun(workspace, setup);
   port.advance(number('at', 12_000_000));
   if (asked.has('paused')) port.postMessage({ id: 0, name: 'transport.pause', payload: null });
-  onFrame(readOverdueFacts);
-  for (const one of PANELS) one.startSampling?.();
+  onTick(workspace, (timeMs) => readOverdueFacts(workspace.session, timeMs));
+  for (const one of PANELS) one.startSampling?.(workspace.session);
   const panel = PANELS.find((one) => one.name === (asked.get('view') ?? 'timeline'));
   const height = asked.get('height') ?? '100vh';
   const root = document.getElementById('root');
   if (root === null || panel === undefined) return;
   createRoot(root).render(
-    <Tooltip.Provider>
-      <main style={{ height }}>
-        <PanelPane panel={panel} />
-      </main>
-    </Tooltip.Provider>,
+    <OpenRun workspace={workspace}>
+      <Tooltip.Provider>
+        <main style={{ height }}>
+          <PanelPane panel={panel} />
+        </main>
+      </Tooltip.Provider>
+    </OpenRun>,
   );
 }
 

@@ -15,7 +15,6 @@ import { readPairLink, writePairLink } from '../../../src/model/formats/runs/pai
 import { MODES } from '../../../src/model/protocol/deployment.ts';
 import type { Both, PairedRun, RunPair } from '../../../src/model/protocol/RunPair.ts';
 import { SERVER_NAMES } from '../../../src/model/protocol/servers/serverNames.ts';
-import { runStore } from '../../../src/page/store/run.ts';
 import { applyTrace } from '../../../src/page/store/trace.ts';
 import { english as phases } from '../../../src/page/views/timeline/phases/english.ts';
 import { english as compare } from '../../../src/page/views/whatIf/compare/english.ts';
@@ -29,10 +28,10 @@ import { nodeEnglish } from '../../../src/text/sentences/nodeEnglish.ts';
 import { below, chance, pick, type RandomSource } from '../../../tools/simulation/RandomSource.ts';
 import { HostBench } from '../hostBench.ts';
 import { pairOf, runOf, sidesOf } from './pairBench.ts';
+import { workspace } from '../workspace.ts';
+import { newVisitId } from '../../../src/page/store/visits.ts';
 
 const t = nodeEnglish({ phases, compare, failover });
-/** The Overview caches its model by this number. */
-let generation = 2_000_000;
 
 /** @throws AssertionError */
 export async function checkPair(seed: number): Promise<Both<ComparedSide>> {
@@ -74,7 +73,7 @@ function checkSide(
   const side = sides[index];
   const alone = new HostBench(engineApi);
   const atPlayhead = alone.get('run.open', { ...run, atUs: side.originUs + offsetUs }).summary;
-  assertEqual(side.host.moment.getState()?.summary, atPlayhead);
+  assertEqual(side.host.workspace.session.state.summary, atPlayhead);
   alone.get('transport.runUntil', { kind: 'time', atUs: side.summary.nowUs });
   alone.wait(1_000);
   const { summary } = alone.get('run.attach', null);
@@ -90,13 +89,14 @@ function checkSide(
   assertEqual(table.get(compare.lost), groupDigits(lost));
   assertEqual(table.get(compare.atRisk) ?? '0', groupDigits(atRisk));
 
-  runStore.setState({ summary, setup: run.setup, generation: ++generation });
+  workspace.session.setState({ summary, setup: run.setup, visitId: newVisitId() });
   applyTrace(
+    workspace.session,
     alone.events('trace').flatMap(({ events }) => events),
     true,
     0,
   );
-  const overview = readTimeline(summary, {
+  const overview = readTimeline(workspace.session, summary, {
     t,
     choice: AUTOMATIC,
     isNarrow: false,
@@ -106,7 +106,7 @@ function checkSide(
   assertEqual([side.episode?.startUs, side.episode?.endUs], [startUs, endUs]);
   const episode = episodeOf(summary, overview?.episode ?? null);
   const rows = episode
-    ? phaseRows(t, episode, summary.nowUs, String).slice(0, episode.phases.length)
+    ? phaseRows(workspace, t, episode, summary.nowUs, String).slice(0, episode.phases.length)
     : [];
   for (const phase of rows.filter(({ state }) => state === 'done'))
     assertEqual(table.get(phase.title), formatLength(phase, startUs ?? 0));

@@ -3,13 +3,14 @@ import { FIGURES } from '../../../src/content/guide/chapters.ts';
 import { playFigure, type PlayedFigure } from '../../../tools/build/site/playFigure.ts';
 import { StillHost } from '../../../tools/build/site/StillHost.ts';
 import { sampleOf } from '../../support/sampleOf.ts';
+import { traceStore } from '../../../src/page/store/trace.ts';
 
 /** Returns everything from which the build renders a figure. */
 function contentOf({ run, steps }: PlayedFigure): unknown {
   return {
     link: steps[0]?.state.link,
     steps: steps.map(({ state, facts, model }) => [state.status, state.lesson.at, facts, model]),
-    trace: run.link.trace.events,
+    trace: traceStore.get(run.workspace.session).list.events,
   };
 }
 

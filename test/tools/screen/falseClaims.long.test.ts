@@ -28,6 +28,7 @@ import {
 import { partition, restart } from '../../support/overviewOf.ts';
 import { startWords } from '../../../tools/screen/startWords.ts';
 import { failoversOf } from '../../../src/model/protocol/failover/episodeSources.ts';
+import { workspace } from '../../support/workspace.ts';
 
 const [A, A1, A2] = [0, 1, 2];
 
@@ -114,7 +115,7 @@ describe('half a second after a master is killed', () => {
     [say('cards.irreplaceable'), ''],
     [say('cards.dropNew'), NO_CHECK],
   ])('the card of another master is checked: %j', (phrase, why) => {
-    const model = readCards(openPage(run));
+    const model = readCards(openPage(workspace.session, run));
     const cards = model.cards.map((card) =>
       card.name === 'B' ? { ...card, badges: [{ ...phrase, rank: 0 }] } : card,
     );
@@ -129,8 +130,14 @@ describe('after a failover in a cluster', () => {
   function reasonsAfter(
     change: (shown: ShownTimeline, book: PhraseBook) => Partial<ShownTimeline['data']>,
   ): string {
-    const [{ summary }, book] = [openPage(run), new PhraseBook('en')];
-    const shown = readShownTimeline(summary, book.t, false, null) as ShownTimeline;
+    const [{ summary }, book] = [openPage(workspace.session, run), new PhraseBook('en')];
+    const shown = readShownTimeline(
+      workspace.session,
+      summary,
+      book.t,
+      false,
+      null,
+    ) as ShownTimeline;
     const data = { ...shown.data, ...change(shown, book) };
     return reasonsIn(judgeTimeline({ ...shown, data }, summary, run, book)).join();
   }

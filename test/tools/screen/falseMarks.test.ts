@@ -9,6 +9,7 @@ import { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { judgeMarks, readMarks } from '../../../tools/screen/marks/judgeMarks.ts';
 import { judgeStoredPiles } from '../../../tools/screen/marks/judgeStoredPiles.ts';
 import { runOf } from '../../support/pairs/pairBench.ts';
+import { workspace } from '../../support/workspace.ts';
 
 type List = 'replicas' | 'piles' | 'timeouts' | 'meters';
 /** The fields to overwrite in each mark of a list, or null to remove the marks. */
@@ -35,7 +36,7 @@ function reasonsAgainst(shown: Marks, run: RecordedRun): string {
 
 /** Draws the picture from the given marks, and lists the kinds of its false claims. */
 function falseClaimsOfPicture(run: RecordedRun, change: (marks: Marks) => Marks): string {
-  const page = openPage(run);
+  const page = openPage(workspace.session, run);
   const summary = { ...page.summary, marks: change(page.summary.marks as Marks) };
   return judgeCards(readCards({ ...page, summary }), run)
     .flatMap(({ kind, why }) => (why === null ? [] : kind))

@@ -9,6 +9,7 @@ import { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { openPage } from '../../../tools/screen/openPage.ts';
 import { startWords } from '../../../tools/screen/startWords.ts';
 import { runOf } from '../../support/pairs/pairBench.ts';
+import { workspace } from '../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -26,8 +27,10 @@ test.each([
     for (const { input } of inputs) run.give(input);
 
     for (const atS of [5, 7, 12])
-      expect(reasonsFor(readCards(openPage(run.runTo(atS * SECOND_US))))).toEqual([]);
-    const model = readCards(openPage(run));
+      expect(
+        reasonsFor(readCards(openPage(workspace.session, run.runTo(atS * SECOND_US)))),
+      ).toEqual([]);
+    const model = readCards(openPage(workspace.session, run));
     const places = model.places.map((one) => ({ ...one, heading: [say('cards.writes_mixed')] }));
     expect(reasonsFor({ ...model, places })).toHaveLength(places.length);
   },

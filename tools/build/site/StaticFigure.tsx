@@ -11,6 +11,7 @@ import { KeySlotFrame } from '../../../src/page/views/picture/bar/KeySlotFrame.t
 import { ownerOfSlot } from '../../../src/page/views/picture/bar/ownerOfSlot.ts';
 import { chooseRooms } from './chooseRooms.ts';
 import type { PlayedFigure, PlayedStep } from './playFigure.ts';
+import { SessionContext } from '../../../src/page/store/session/context.ts';
 
 const SIZES = ['wide', 'narrow'] as const;
 
@@ -24,27 +25,29 @@ interface StaticFigureProps extends PlayedFigure {
  * The second is its last step with all captions, for print and for a browser without JavaScript.
  */
 export function StaticFigure({ run, steps, language, root }: StaticFigureProps): ReactNode {
-  const { figure, source } = run;
+  const { figure } = run;
   const [first, last] = [steps[0], steps.at(-1)] as [PlayedStep, PlayedStep];
   const rooms = chooseRooms(steps, language);
   const frameOf = ({ model, mesh, diagram }: PlayedStep): ReactNode => (
-    <KeySlotFrame
-      isShown={takesKey(figure)}
-      isDisabled
-      ownerOf={(slot) => ownerOfSlot(model, slot)}
-    >
-      <div className="frame">
-        {SIZES.map((size) =>
-          mesh ? (
-            <FigureMesh key={size} {...{ ...mesh, rooms, size }} />
-          ) : diagram ? (
-            <FigureDiagram key={size} {...{ ...diagram, rooms, size }} />
-          ) : (
-            <FigurePicture key={size} {...{ source, model, rooms, size }} />
-          ),
-        )}
-      </div>
-    </KeySlotFrame>
+    <SessionContext value={run.state.session}>
+      <KeySlotFrame
+        isShown={takesKey(figure)}
+        isDisabled
+        ownerOf={(slot) => ownerOfSlot(model, slot)}
+      >
+        <div className="frame">
+          {SIZES.map((size) =>
+            mesh ? (
+              <FigureMesh key={size} {...{ ...mesh, rooms, size }} />
+            ) : diagram ? (
+              <FigureDiagram key={size} {...{ ...diagram, rooms, size }} />
+            ) : (
+              <FigurePicture key={size} {...{ model, rooms, size }} />
+            ),
+          )}
+        </div>
+      </KeySlotFrame>
+    </SessionContext>
   );
   const captions = steps.map(({ state }) => captionOf(state.lesson, language));
   const others = figure.steps

@@ -1,8 +1,7 @@
-import { RemoteRun } from '../../../src/page/store/link/RemoteRun.ts';
-import { WorkerLink } from '../../../src/page/store/link/WorkerLink.ts';
 import { LocalHost } from './LocalHost.ts';
+import { SideHost } from '../../../src/page/store/compare/SideHost.ts';
 
 /** Connects to a new host in this thread. */
-export function localRun(): RemoteRun {
-  return new RemoteRun((sink) => new WorkerLink(new LocalHost(), sink, () => {}));
+export function localRun(): SideHost {
+  return new SideHost(new LocalHost());
 }

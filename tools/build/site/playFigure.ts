@@ -18,6 +18,7 @@ import {
 import { queryAround } from '../../../src/page/views/picture/cards/messages/MessageFeed.ts';
 import { readMesh } from '../../../src/page/views/picture/mesh/readMesh.ts';
 import { LocalHost } from './LocalHost.ts';
+import { readShownRun } from '../../../src/page/views/picture/cards/pictureState.ts';
 
 export interface PlayedStep {
   readonly state: FigureState & { readonly lesson: LessonState };
@@ -45,7 +46,7 @@ export async function playFigure(
   await run.start(value);
   for (;;) {
     const { state, facts } = run;
-    const moment = run.source.read();
+    const moment = readShownRun(run.workspace.session);
     const { lesson, status } = state;
     if (status === 'failed' || !lesson || !facts || !moment)
       throw new Error(`the figure "${figure.name}" did not get past ${steps.length} steps`);
@@ -56,18 +57,15 @@ export async function playFigure(
     steps.push({ state: { ...state, lesson }, facts, model, mesh, diagram });
     if (status === 'over') return { run, steps };
     run.press();
-    await run.link.until(() => run.state.status !== 'playing');
+    await run.until(() => run.state.status !== 'playing');
   }
 }
 
-async function readMeshMoment(
-  { link, figure }: FigureRun,
-  moment: RunAtMoment,
-): Promise<MeshMoment> {
+async function readMeshMoment(run: FigureRun, moment: RunAtMoment): Promise<MeshMoment> {
   const model = readMesh(moment);
-  if (model === null) throw new Error(`the figure "${figure.name}" has no mesh`);
+  if (model === null) throw new Error(`the figure "${run.figure.name}" has no mesh`);
   const { nowUs } = moment.summary;
   const query = queryAround({ nowUs, speed: 0, routineOf: routineNodes(model, NO_FOCUS) });
-  const capture = await link.ask('messages.capture', query);
+  const capture = await run.ask('messages.capture', query);
   return { model, messages: trafficOf(model, capture, nowUs, 0, NO_FOCUS).messages };
 }

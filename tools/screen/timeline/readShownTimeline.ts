@@ -2,7 +2,6 @@
 import type { Episode } from '../../../src/model/protocol/failover/Episode.ts';
 import type { T } from '../../../src/text/i18n/translate.ts';
 import type { RunSummary } from '../../../src/model/protocol/Summary.ts';
-import { nameOf } from '../../../src/page/store/nodeNames.ts';
 import { phaseRows, type PhaseRow } from '../../../src/page/views/timeline/failover/phaseRows.ts';
 import { AUTOMATIC, rowsRange, viewOf } from '../../../src/page/views/timeline/camera.ts';
 import {
@@ -10,6 +9,8 @@ import {
   readTimeline,
   type TimelineData,
 } from '../../../src/page/views/timeline/readTimeline.ts';
+import type { RunSession } from '../../../src/page/store/session/session.ts';
+import { namesOf } from '../../../src/page/store/nodeNames.ts';
 
 export interface ShownTimeline {
   readonly data: TimelineData;
@@ -26,6 +27,7 @@ export interface ShownTimeline {
  * @param selected the node whose shard's failover the visitor has chosen, or null
  */
 export function readShownTimeline(
+  session: RunSession,
   summary: RunSummary,
   t: T,
   hasRoles: boolean,
@@ -33,7 +35,7 @@ export function readShownTimeline(
 ): ShownTimeline | null {
   const { nowUs } = summary;
   const tracks = hasRoles ? (['roles'] as const) : [];
-  const data = readTimeline(summary, {
+  const data = readTimeline(session, summary, {
     t,
     choice: selected === null ? AUTOMATIC : { ...AUTOMATIC, newestUs: Infinity, focus: selected },
     isNarrow: false,
@@ -42,14 +44,19 @@ export function readShownTimeline(
   });
   if (data === null) return null;
   const episode = episodeOf(summary, data.episode);
-  const visible = viewOf(data, null, nowUs, nowUs);
+  const visible = viewOf(session, data, null, nowUs, nowUs);
   const choice = { ...AUTOMATIC, mode: 'whole', newestUs: Infinity } as const;
-  const whole = readTimeline(summary, { t, choice, isNarrow: false, cursorUs: nowUs });
+  const whole = readTimeline(session, summary, { t, choice, isNarrow: false, cursorUs: nowUs });
   return {
     data,
     wholeNote: whole?.note ?? data.note,
     episode,
-    details: episode ? phaseRows(t, episode, nowUs, nameOf).slice(0, episode.phases.length) : [],
+    details: episode
+      ? phaseRows(session.workspace, t, episode, nowUs, namesOf(session)).slice(
+          0,
+          episode.phases.length,
+        )
+      : [],
     view: visible === data.framed?.view ? visible : rowsRange(visible),
   };
 }

@@ -17,6 +17,8 @@ import { PANELS } from '../panels/panels.ts';
 import { compareStore } from '../../store/compare/compare.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
 import { FileBar } from '../htmlFile/FileBar.tsx';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
 
 /** These panel names share one timeline. `store/layout.ts` chooses the tracks for each. */
 const WITH_TIMELINE: ReadonlySet<string> = new Set(['overview', 'timeline', 'phases']);
@@ -26,29 +28,33 @@ const WITH_TIMELINE: ReadonlySet<string> = new Set(['overview', 'timeline', 'pha
  * pauses while the iframe is out of view.
  */
 export function EmbedFrame({ children }: { readonly children: ReactNode }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const frame = useRef<HTMLDivElement>(null);
   const [hasStarted, start] = useState(HTML_FILE !== null && HTML_FILE.content.kind !== 'run');
   useEffect(
-    () => talkToParent(parentOrigin(location.search, document.referrer), () => start(true)),
-    [],
+    () =>
+      talkToParent(workspace, parentOrigin(location.search, document.referrer), () => start(true)),
+    [workspace],
   );
   // A key or a clicker moves a lesson on without a click.
   useEffect(
     () =>
-      lessonStore.subscribe(({ state, isComing }, previous) => {
+      lessonStore.subscribe(workspace, ({ state, isComing }, previous) => {
         const isShown = !isComing && !previous.isComing && previous.state !== null;
         if (isShown && state !== previous.state) start(true);
       }),
-    [],
+    [workspace],
   );
   useEffect(() => {
-    if (!hasStarted) void requestOrNotify('transport.pause', null);
-  }, [hasStarted]);
-  useEffect(() => (frame.current ? pauseOutOfView(frame.current) : undefined), []);
+    if (!hasStarted) void requestOrNotify(workspace.session, 'transport.pause', null);
+  }, [workspace, hasStarted]);
+  useEffect(() => (frame.current ? pauseOutOfView(session, frame.current) : undefined), [session]);
   const onStart = (): void => {
     start(true);
-    if (!isLessonOpen(lessonStore.getState())) void requestOrNotify('transport.play', null);
+    if (!isLessonOpen(lessonStore.get(workspace)))
+      void requestOrNotify(session, 'transport.play', null);
   };
   return (
     <div ref={frame} className={styles.frame}>
@@ -65,11 +71,11 @@ export function EmbedFrame({ children }: { readonly children: ReactNode }) {
   );
 }
 
-function pauseOutOfView(element: HTMLElement): () => void {
+function pauseOutOfView(session: RunSession, element: HTMLElement): () => void {
   const observer = new IntersectionObserver(([entry]) => {
     if (entry?.isIntersecting !== false) return;
     compareStore.setState({ isPlaying: false });
-    void requestOrNotify('transport.pause', null);
+    void requestOrNotify(session, 'transport.pause', null);
   });
   observer.observe(element);
   return () => observer.disconnect();

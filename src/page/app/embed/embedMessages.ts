@@ -5,10 +5,10 @@
 import { readLessonAddress } from '../../store/lesson/lessonAddress.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { requestOrNotify } from '../../store/actions.ts';
-import { runStore } from '../../store/run.ts';
 import { openDestination } from '../navigation/openDestination.ts';
 import { readAddress } from '../navigation/Screen.ts';
 import { compareStore, isComparing } from '../../store/compare/compare.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /**
  * After this long without user interaction in the embedded page, slide navigation keys are
@@ -34,10 +34,12 @@ export function parentOrigin(search: string, referrer: string): string | null {
  * them.
  */
 export class SlideKeys {
+  readonly #workspace: Workspace;
   private touchedMs = -Infinity;
   private readonly around: EmbedEnvironment;
 
-  constructor(around: EmbedEnvironment) {
+  constructor(workspace: Workspace, around: EmbedEnvironment) {
+    this.#workspace = workspace;
     this.around = around;
   }
 
@@ -49,7 +51,7 @@ export class SlideKeys {
   handOver(key: string): boolean {
     const isForward = FORWARD.includes(key);
     if (!isForward && !BACK.includes(key) && key !== 'Escape') return false;
-    const { state } = lessonStore.getState();
+    const { state } = lessonStore.get(this.#workspace);
     const isIdle = this.around.nowMs() - this.touchedMs > OWN_KEYS_MS;
     const isAtEnd = state === null || state.at === state.lesson.steps.length - 1;
     const isAtStart = state === null || state.at === 0;
@@ -64,10 +66,14 @@ export class SlideKeys {
  * @param onStart called when the parent starts the playback or turns a step
  * @returns a function that removes the listeners
  */
-export function talkToParent(origin: string | null, onStart: () => void): () => void {
+export function talkToParent(
+  workspace: Workspace,
+  origin: string | null,
+  onStart: () => void,
+): () => void {
   if (origin === null || globalThis.parent === globalThis.window) return () => {};
   const post = (message: object): void => globalThis.parent.postMessage(message, origin);
-  const keys = new SlideKeys({ post, nowMs: () => performance.now() });
+  const keys = new SlideKeys(workspace, { post, nowMs: () => performance.now() });
   const onKey = (event: KeyboardEvent): void => {
     if (!keys.handOver(event.key)) return keys.touch();
     event.preventDefault();
@@ -76,12 +82,12 @@ export function talkToParent(origin: string | null, onStart: () => void): () => 
   const onTouch = (): void => keys.touch();
   const onMessage = (event: MessageEvent): void => {
     if (event.source === globalThis.parent && event.origin === origin)
-      void handleMessage(event.data, onStart);
+      void handleMessage(workspace, event.data, onStart);
   };
   addEventListener('keydown', onKey, true);
   addEventListener('pointerdown', onTouch, true);
   addEventListener('message', onMessage);
-  const stop = lessonStore.subscribe(({ state }, previous) => {
+  const stop = lessonStore.subscribe(workspace, ({ state }, previous) => {
     if (
       state === null ||
       (state.at === previous.state?.at && state.lesson === previous.state.lesson)
@@ -100,7 +106,11 @@ export function talkToParent(origin: string | null, onStart: () => void): () => 
 }
 
 /** Handles a message from the parent page. Unknown messages are ignored. */
-async function handleMessage(data: unknown, onStart: () => void): Promise<void> {
+async function handleMessage(
+  workspace: Workspace,
+  data: unknown,
+  onStart: () => void,
+): Promise<void> {
   const { slotscope, address } = (typeof data === 'object' && data !== null ? data : {}) as Record<
     string,
     unknown
@@ -108,13 +118,14 @@ async function handleMessage(data: unknown, onStart: () => void): Promise<void> 
   if (slotscope === 'play' || slotscope === 'next' || slotscope === 'back') onStart();
   if (slotscope === 'play' || slotscope === 'pause') {
     if (isComparing()) compareStore.setState({ isPlaying: slotscope === 'play' });
-    else if (runStore.getState().phase === 'running')
-      void requestOrNotify(`transport.${slotscope}`, null);
+    else if (workspace.session.state.phase === 'running')
+      void requestOrNotify(workspace.session, `transport.${slotscope}`, null);
   } else if (slotscope === 'next' || slotscope === 'back') {
-    const { goBack, goOn } = await import('../../store/lesson/playLesson.ts');
-    void (slotscope === 'next' ? goOn() : goBack());
+    const { goBack, goOn } = await import('../../store/lesson/turnStep.ts');
+    void (slotscope === 'next' ? goOn(workspace) : goBack(workspace));
   } else if (slotscope === 'open' && typeof address === 'string') {
     const isLesson = readLessonAddress(address) !== null;
-    if (isLesson || /^(?:v?s|l)\d\./.test(address)) void openDestination(readAddress(address));
+    if (isLesson || /^(?:v?s|l)\d\./.test(address))
+      void openDestination(workspace, readAddress(address));
   }
 }

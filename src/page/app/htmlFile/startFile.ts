@@ -6,8 +6,12 @@ import { startPage } from '../startup/startPage.tsx';
 import { explainLeftOutCode, explainLeftOutParts } from './leftOut.ts';
 import { openFileContent } from './openFileContent.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
-export function startFile({ language, content, workerUrl }: HtmlFile): Promise<void> {
+export function startFile(
+  workspace: Workspace,
+  { language, content, workerUrl }: HtmlFile,
+): Promise<void> {
   const makePort = (): WorkerPort => {
     const worker = new Worker(workerUrl);
     // The worker loads the engine when it receives its first message.
@@ -17,5 +21,5 @@ export function startFile({ language, content, workerUrl }: HtmlFile): Promise<v
   settingsStore.setState({ language });
   provideBackgroundHost(makePort);
   explainLeftOutParts();
-  return startPage(makePort, false, () => openFileContent(content));
+  return startPage(workspace, makePort, false, () => openFileContent(workspace, content));
 }

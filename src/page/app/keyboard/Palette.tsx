@@ -11,6 +11,8 @@ import { useLanguage } from '../../views/shared/labels/useLocalized.ts';
 import { commands } from './commands.ts';
 import { importPasted } from './importPasted.ts';
 import { listLibrary } from './listLibrary.ts';
+import type { RunSession, Workspace } from '../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
 
 /** More matches would push the answers out of view, and more answers the exercises. */
 const MATCHES_BEFORE_ANSWERS = 4;
@@ -24,16 +26,21 @@ export function Palette() {
 }
 
 function OpenPalette() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const language = useLanguage();
   const saved = useKept((kept) => kept.runs);
   const [opener] = useState(document.activeElement);
   const [query, setQuery] = useState('');
   const answers = useAnswers(query);
-  const own = useMemo(() => allCommands(t), [t]);
-  const library = useMemo(() => listLibrary(t, language, saved), [t, language, saved]);
+  const own = useMemo(() => allCommands(workspace, t), [workspace, t]);
+  const library = useMemo(
+    () => listLibrary(workspace, t, language, saved),
+    [workspace, t, language, saved],
+  );
   const documents = useDocuments().map(({ name, href }) => ({ name, run: () => openTab(href) }));
-  useEffect(() => void (canOpenStart() && changeSavedRuns()), []);
+  useEffect(() => void (canOpenStart(session) && changeSavedRuns()), [session]);
   const addResults = (matches: readonly CommandRow[]): readonly CommandRow[] => {
     // Related rows wait for the answers, which would otherwise arrive above the selected row.
     if (answers === undefined || answers === 'loading') return matches;
@@ -61,7 +68,7 @@ function OpenPalette() {
       addResults={addResults}
       status={typeof answers === 'string' ? t(`help.palette_${answers}`) : undefined}
       onType={setQuery}
-      onPaste={canOpenStart() ? importPasted : undefined}
+      onPaste={canOpenStart(session) ? (event) => importPasted(workspace, event) : undefined}
     />
   );
 }
@@ -82,21 +89,22 @@ function openTab(href: string): void {
   window.open(href, '_blank', 'noopener');
 }
 
-function allCommands(t: T): readonly CommandRow[] {
+function allCommands(workspace: Workspace, t: T): readonly CommandRow[] {
   const accuracy = { name: t('accuracy.title'), run: () => openDialog('accuracy') };
-  return [...commands(t), ...savePictureCommands(t), accuracy];
+  return [...commands(workspace, t), ...savePictureCommands(workspace.session, t), accuracy];
 }
 
 /**
  * Command palette entries that export the picture of the nodes as an image. The picture has no
  * toolbar that could hold an export button.
  */
-function savePictureCommands(t: T): CommandRow[] {
+function savePictureCommands(session: RunSession, t: T): CommandRow[] {
   const canvas = document.getElementById('stage');
   const chart = { current: canvas?.closest<HTMLElement>('[data-form]') ?? canvas };
   return (['svg', 'png'] as const).map((form) => ({
     name: t('picture.saveStage', { form: form.toUpperCase() }),
     whyNot: (chart.current?.clientWidth ?? 0) === 0 ? t('picture.noStage') : null,
-    run: () => void saveChartAs({ name: 'stage', title: t('stage.title'), chart }, form, t),
+    run: () =>
+      void saveChartAs(session, { name: 'stage', title: t('stage.title'), chart }, form, t),
   }));
 }

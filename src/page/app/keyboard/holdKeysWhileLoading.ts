@@ -1,9 +1,9 @@
 import { holdKeys, isTextBox } from '../../store/heldKeys.ts';
 import { layoutStore, type LayoutState } from '../../store/layout.ts';
 import { nodeFactsStore } from '../../store/nodeFacts.ts';
-import { runStore } from '../../store/run.ts';
 import { whenShownPartsLoaded } from '../../ui/lazy.tsx';
 import { releaseFirstKeys } from '../startup/firstWorker.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /**
  * Replays the keys of the first moments once the first run is shown. From then on, the keys that are
@@ -12,23 +12,24 @@ import { releaseFirstKeys } from '../startup/firstWorker.ts';
  *
  * @returns a function that stops doing so
  */
-export function holdKeysWhileLoading(): () => void {
+export function holdKeysWhileLoading(workspace: Workspace): () => void {
   const stops = [
-    runStore.subscribe(releaseWhenShown),
-    nodeFactsStore.subscribe(releaseWhenShown),
+    workspace.subscribe(() => releaseWhenShown(workspace)),
+    workspace.follow(nodeFactsStore.of, () => releaseWhenShown(workspace)),
     layoutStore.subscribe((layout, before) => {
       if (hasOpenedField(layout, before)) void holdUntilLoaded();
     }),
   ];
-  releaseWhenShown();
+  releaseWhenShown(workspace);
   return () => stops.forEach((stop) => stop());
 }
 
-function releaseWhenShown(): void {
-  const { phase, summary } = runStore.getState();
+function releaseWhenShown(workspace: Workspace): void {
+  const { phase, summary } = workspace.session.state;
   if (phase === 'loading') return;
   // An empty lab has no node whose facts could arrive.
-  const isShown = summary?.nodes.length === 0 || nodeFactsStore.getState().facts.length > 0;
+  const isShown =
+    summary?.nodes.length === 0 || nodeFactsStore.get(workspace.session).facts.length > 0;
   if (phase !== 'running') releaseFirstKeys(false);
   else if (summary !== null && isShown) releaseFirstKeys(true);
 }

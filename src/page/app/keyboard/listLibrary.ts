@@ -13,6 +13,7 @@ import { leaveFor, openSavedRun } from '../../views/dialogs/savedRuns/leaveFor.t
 import { openExercise } from '../../views/learn/topics/openExercise.ts';
 import { runTitle } from '../../views/dialogs/savedRuns/runTitle.ts';
 import { builtInRuns } from '../scenarios/builtInRuns.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 interface LibraryRow extends CommandRow {
   readonly describe: () => Findable;
@@ -23,8 +24,13 @@ interface LibraryRow extends CommandRow {
 const RELATED_PER_KIND = 5;
 
 /** The rows are indexed in the browser, because a course adds its own lessons and runs. */
-export function listLibrary(t: T, language: keyof LocalizedText, saved: readonly SavedRun[]) {
-  const kinds = canOpenStart() ? listKinds(t, language, saved) : [];
+export function listLibrary(
+  workspace: Workspace,
+  t: T,
+  language: keyof LocalizedText,
+  saved: readonly SavedRun[],
+) {
+  const kinds = canOpenStart(workspace.session) ? listKinds(workspace, t, language, saved) : [];
   let indexes: readonly SearchIndex<LibraryRow>[] | undefined;
   return {
     rows: kinds.flat(),
@@ -46,24 +52,25 @@ function numbersIn(text: string): readonly string[] {
 }
 
 function listKinds(
+  workspace: Workspace,
   t: T,
   language: keyof LocalizedText,
   saved: readonly SavedRun[],
 ): readonly (readonly LibraryRow[])[] {
-  const runs = builtInRuns();
+  const runs = builtInRuns(workspace);
   // Only a lesson's title is shown, because a sentence might answer one of its questions.
   const lessons = COURSES.flatMap((course) =>
     course.lessons.map((lesson) => ({
       name: CHALLENGES.includes(lesson)
         ? t('topics.challenge', { title: lesson.title[language] })
         : `${t('topbar.place_learn')}: ${lesson.title[language]}`,
-      run: () => openExercise(lesson),
+      run: () => openExercise(workspace, lesson),
       describe: () => findableLesson(lesson, course, runs),
     })),
   );
   const scenarios = runs.map((one) => ({
     name: `${t('topbar.scenario')}: ${one.title}`,
-    run: () => void leaveFor(one.open),
+    run: () => void leaveFor(workspace, one.open),
     describe: () => findableRun(one),
   }));
   const yours = saved.map((one) => {
@@ -72,7 +79,7 @@ function listKinds(
     const text = (one.miniature?.outcome.lost ?? 0) > 0 ? 'lost writes' : '';
     return {
       name: `${t('topbar.savedRuns')}: ${title}${when}`,
-      run: () => void openSavedRun(one),
+      run: () => void openSavedRun(workspace, one),
       describe: () => ({ title, topic: `${when} ${t('savedRuns.yoursWords')}`, text }),
       mustMatchNumbers: true,
     };

@@ -7,8 +7,6 @@ import { setSpeed, requestedSpeed } from '../../store/actions.ts';
 import {
   canOpenStart,
   layoutStore,
-  showViewOf,
-  ACTUAL_STATE,
   openDialog,
   setDrawingPartition,
   setPresenting,
@@ -18,7 +16,7 @@ import { openLearn } from '../../store/learn.ts';
 import { actionOfKey, FAULT_KEYS } from '../../store/faultActions.ts';
 import { hasLessonLayout, lessonStore } from '../../store/lesson/lesson.ts';
 import { contextOfKey, runFault } from '../../store/runFault.ts';
-import { selectionStore, selectNode } from '../../store/selection.ts';
+import { ACTUAL_STATE, selectionStore, selectNode, showViewOf } from '../../store/selection.ts';
 import { canCancelSeek, cancelSeek } from '../../store/time/seek.ts';
 import { step, stepBy } from '../../store/time/step.ts';
 import { toNow } from '../../store/time/toNow.ts';
@@ -30,18 +28,20 @@ import { isShown } from '../panels/shownPanels.ts';
 import { listenForSpace } from './spaceKey.ts';
 import { showConsole } from '../../store/console/openConsole.ts';
 import { notify } from '../../store/notices.ts';
+import type { RunSession, Workspace } from '../../store/session/session.ts';
 
 /** @returns a function that removes the listeners */
-export function listenForKeys(): () => void {
-  const endSpace = listenForSpace();
-  addEventListener('keydown', onKeyDown);
+export function listenForKeys(workspace: Workspace): () => void {
+  const endSpace = listenForSpace(workspace);
+  const onKey = (event: KeyboardEvent): void => onKeyDown(workspace, event);
+  addEventListener('keydown', onKey);
   return () => {
     endSpace();
-    removeEventListener('keydown', onKeyDown);
+    removeEventListener('keydown', onKey);
   };
 }
 
-function onKeyDown(event: KeyboardEvent): void {
+function onKeyDown(workspace: Workspace, event: KeyboardEvent): void {
   const isMeta = event.ctrlKey || event.metaKey;
   if (
     isMeta &&
@@ -52,23 +52,23 @@ function onKeyDown(event: KeyboardEvent): void {
     openDialog(layoutStore.getState().dialog === 'palette' ? null : 'palette');
     return;
   }
-  if (isMeta) onUndoKey(event);
+  if (isMeta) onUndoKey(workspace, event);
   if (event.defaultPrevented || isMeta || event.altKey || isBusy(event)) return;
   if (!settingsStore.getState().hasLetterKeys && event.key.length === 1) return;
-  const run = actionOf(event);
+  const run = actionOf(workspace, event);
   if (!run) return;
   event.preventDefault();
   run();
 }
 
 /** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A text field keeps these keys for its text. */
-function onUndoKey(event: KeyboardEvent): void {
+function onUndoKey(workspace: Workspace, event: KeyboardEvent): void {
   const key = event.key.toLowerCase();
   if (key !== 'z' && !(key === 'y' && event.ctrlKey)) return;
   if (event.defaultPrevented || event.altKey || isBusy(event)) return;
   event.preventDefault();
   import('../../views/shared/undo/undoCommands.ts').then(
-    ({ pressUndoKey }) => pressUndoKey(key === 'y' || event.shiftKey),
+    ({ pressUndoKey }) => pressUndoKey(workspace, key === 'y' || event.shiftKey),
     () => notify('notLoaded', 'bad'),
   );
 }
@@ -86,42 +86,46 @@ function isBusy({ target, key }: KeyboardEvent): boolean {
   return target.closest('input:not([type="checkbox"]), textarea, select, [data-editor]') !== null;
 }
 
-function actionOf(event: KeyboardEvent): (() => void) | null {
+function actionOf(workspace: Workspace, event: KeyboardEvent): (() => void) | null {
   const { target, key } = event;
   if (
     key === 'End' &&
     !(target instanceof HTMLElement && target.closest('[role="slider"], [role="tab"]'))
   )
-    return toNow;
-  if (key === 'Escape') return event.repeat ? null : escape;
-  const tab = CENTRE_PANELS.find((one) => one.key === key && isShown(one.panel));
-  if (tab) return () => showCentreTab(tab.panel.name);
-  return (
-    LETTERS[
-      event.shiftKey && key.length === 1 ? `Shift+${key.toLowerCase()}` : key.toLowerCase()
-    ] ?? null
-  );
+    return () => toNow(workspace.session);
+  if (key === 'Escape') return event.repeat ? null : () => escape(workspace);
+  const tab = CENTRE_PANELS.find((one) => one.key === key && isShown(workspace.session, one.panel));
+  if (tab) return () => showCentreTab(workspace.session, tab.panel.name);
+  const name =
+    event.shiftKey && key.length === 1 ? `Shift+${key.toLowerCase()}` : key.toLowerCase();
+  const act = LETTERS[name];
+  return act ? () => act(workspace.session) : null;
 }
 
 /** Cancels the innermost thing that is open, and finally presses *Back*. */
-function escape(): void {
-  const { isDrawingPartition, seenBy, isPresenting } = layoutStore.getState();
+function escape(workspace: Workspace): void {
+  const { isDrawingPartition, isPresenting } = layoutStore.getState();
+  const { seenBy } = selectionStore.get(workspace.session);
   const back = [...document.querySelectorAll<HTMLElement>('[data-back]')].at(-1);
-  if (canCancelSeek()) cancelSeek();
+  if (canCancelSeek(workspace.session)) cancelSeek(workspace.session);
   else if (isDrawingPartition) setDrawingPartition(false);
-  else if (seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
+  else if (seenBy !== ACTUAL_STATE) showViewOf(workspace.session, ACTUAL_STATE);
   else if (isPresenting && back === undefined) setPresenting(false);
   // A lesson selects nodes itself, for its side panel.
-  else if (isPresenting || hasLessonLayout(lessonStore.getState()) || !clearSelection())
+  else if (
+    isPresenting ||
+    hasLessonLayout(lessonStore.get(workspace)) ||
+    !clearSelection(workspace)
+  )
     back?.click();
 }
 
 /** @returns whether anything was selected, or the side panel was open */
-function clearSelection(): boolean {
-  const { link, group } = selectionStore.getState();
+function clearSelection(workspace: Workspace): boolean {
+  const { link, group } = selectionStore.get(workspace.session);
   // A selected link has a toolbar of its own, which closes first.
   const hasClosed = link !== null || closeNodePanel();
-  selectNode(null);
+  selectNode(workspace.session, null);
   return hasClosed || group.length > 0;
 }
 
@@ -132,33 +136,34 @@ function clearSelection(): boolean {
 const FAULT_LETTERS = Object.fromEntries(
   FAULT_KEYS.map((keys) => [
     keys.replace(/(\w)$/, (letter) => letter.toLowerCase()).replace(' ', '+'),
-    () => void runFault(actionOfKey(keys, contextOfKey(keys))),
+    (session: RunSession) => void runFault(session, actionOfKey(keys, contextOfKey(session, keys))),
   ]),
 );
 
-const LETTERS: Readonly<Record<string, () => void>> = {
+const LETTERS: Readonly<Record<string, (session: RunSession) => void>> = {
   ...FAULT_LETTERS,
-  d: () =>
+  d: (session) =>
     setDrawingPartition(
-      !layoutStore.getState().isDrawingPartition && offers(allowedNow(), 'link.cut'),
+      !layoutStore.getState().isDrawingPartition &&
+        offers(allowedNow(session.workspace), 'link.cut'),
     ),
-  g: () => canOpenStart() && openLearn(),
+  g: (session) => canOpenStart(session) && openLearn(),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
-  '.': () => step(false),
-  ',': () => step(true),
-  m: () => stepBy('message'),
-  t: () => stepBy('tick'),
-  e: () => stepBy('event'),
-  '-': () => nudgeSpeed(-1),
-  '+': () => nudgeSpeed(1),
-  'Shift++': () => nudgeSpeed(1),
-  '=': () => nudgeSpeed(1),
+  '.': (session) => step(session, false),
+  ',': (session) => step(session, true),
+  m: (session) => stepBy(session, 'message'),
+  t: (session) => stepBy(session, 'tick'),
+  e: (session) => stepBy(session, 'event'),
+  '-': (session) => nudgeSpeed(session, -1),
+  '+': (session) => nudgeSpeed(session, 1),
+  'Shift++': (session) => nudgeSpeed(session, 1),
+  '=': (session) => nudgeSpeed(session, 1),
   '?': () => openDialog('help'),
   'Shift+?': () => openDialog('help'),
   '/': showConsole,
 };
 
-function nudgeSpeed(by: number): void {
-  const position = positionOf(requestedSpeed()) + by;
-  setSpeed(speedAt(Math.max(0, Math.min(POSITION_MAX, position))));
+function nudgeSpeed(session: RunSession, by: number): void {
+  const position = positionOf(requestedSpeed(session)) + by;
+  setSpeed(session, speedAt(Math.max(0, Math.min(POSITION_MAX, position))));
 }

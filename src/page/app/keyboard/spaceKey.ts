@@ -9,25 +9,26 @@ import { layoutStore } from '../../store/layout.ts';
 import { settingsStore } from '../../store/settings.ts';
 import { spacePressesButton, trackFocusOrigin } from '../../ui/spacePressesButton.ts';
 import { isTypedInto } from './isTypedInto.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 const KEEPS_SPACE =
   '[type="checkbox"], [type="radio"], [role="menu"], [role="dialog"], [role="listbox"], [role="switch"]';
 
 /** @returns a function that removes the listeners */
-export function listenForSpace(): () => void {
+export function listenForSpace(workspace: Workspace): () => void {
   const listening = new AbortController();
   const { signal } = listening;
   trackFocusOrigin(signal);
   // Listen in the capture phase, before the page's controls get the event.
-  addEventListener('keydown', onDown, { capture: true, signal });
+  addEventListener('keydown', (event) => onDown(workspace, event), { capture: true, signal });
   addEventListener('keyup', onUp, { capture: true, signal });
   return () => listening.abort();
 }
 
-function onDown(event: KeyboardEvent): void {
+function onDown(workspace: Workspace, event: KeyboardEvent): void {
   if (!isOurs(event)) return;
   take(event);
-  if (!event.repeat) togglePlaying();
+  if (!event.repeat) togglePlaying(workspace.session);
 }
 
 /**

@@ -7,7 +7,7 @@ import { isTestShown, useShownTest } from '../../store/challenge/shownTest.ts';
 import { setConsoleNode } from '../../store/console/consoleLog.ts';
 import { showConsole } from '../../store/console/openConsole.ts';
 import { showSheetTab, useLayout } from '../../store/layout.ts';
-import { useRun, type RunState } from '../../store/run.ts';
+import type { RunState } from '../../store/run.ts';
 import { onNodeClick, selectionStore } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { TabPanes } from '../../ui/TabPanes.tsx';
@@ -23,6 +23,7 @@ import { RowsTab } from '../../views/sidePanel/inspector/RowsTab.tsx';
 import { TextTab } from '../../views/sidePanel/inspector/TextTab.tsx';
 import styles from './ActionArea.module.css';
 import { Boundary } from '../notices/Boundary.tsx';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 
 const NODE_TABS = ['log', 'info', 'config'] as const;
 type NodeTab = (typeof NODE_TABS)[number];
@@ -70,6 +71,7 @@ interface ToolsProps {
 }
 
 function Tools({ challenge, hasTerminal }: ToolsProps) {
+  const session = useSession();
   const t = useT();
   const isDrawing = useLayout((layout) => layout.isDrawingPartition);
   const isNarrow = useIsNarrow();
@@ -83,7 +85,9 @@ function Tools({ challenge, hasTerminal }: ToolsProps) {
           look="quiet"
           className={styles.end}
           aria-pressed={hasTerminal}
-          onClick={hasTerminal ? () => showSheetTab('overview') : showConsole}
+          onClick={
+            hasTerminal ? () => showSheetTab(session, 'overview') : () => showConsole(session)
+          }
         >
           <SquareTerminal size="1.15em" aria-hidden />
           redis-cli
@@ -142,22 +146,27 @@ function renderTab(name: NodeTab, node: number) {
 
 /** Returns the node whose log is shown. Selecting a card selects its log and connects redis-cli. */
 function useSelectedNode(): readonly [number, (node: number) => void] {
-  const [node, setNode] = useState(selectionStore.getState().node ?? 0);
+  const session = useSession();
+  const workspace = useWorkspace();
+  const [node, setNode] = useState(selectionStore.get(session).node ?? 0);
   useEffect(() => {
     const follow = (selected: number | null): void => {
       if (selected === null) return;
       setNode(selected);
-      setConsoleNode(selected);
+      setConsoleNode(session, selected);
     };
     const stops = [
-      selectionStore.subscribe((now, before) => now.node !== before.node && follow(now.node)),
-      onNodeClick(() => {
-        follow(selectionStore.getState().node);
+      selectionStore.subscribe(
+        session,
+        (now, before) => now.node !== before.node && follow(now.node),
+      ),
+      onNodeClick(workspace, () => {
+        follow(selectionStore.get(session).node);
         // With the focus on the card, the letters of a command would be the shortcuts of faults.
         if (matchMedia('(hover: hover)').matches) document.getElementById('console-input')?.focus();
       }),
     ];
     return () => stops.forEach((stop) => stop());
-  }, []);
+  }, [session, workspace]);
   return [node, setNode];
 }

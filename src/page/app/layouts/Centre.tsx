@@ -15,6 +15,7 @@ import { StatusBar } from './StatusBar.tsx';
 import { UnderSidePanel } from '../panels/Docks.tsx';
 import { useReplayedPhase } from '../../store/time/replayPhase.ts';
 import { useMedia } from '../../ui/useMedia.ts';
+import { useSession } from '../../store/session/context.ts';
 
 const PresenterControls = lazyComponent(() =>
   import('./PresenterControls.tsx').then((part) => part.PresenterControls),
@@ -39,6 +40,7 @@ function useCentreTab(): PanelName {
 
 /** The centre of the page, beside the side panel: the headline, the selected view and the row of actions. */
 export function Centre() {
+  const session = useSession();
   const t = useT();
   const isThere = useIsShown();
   const views = CENTRE_PANELS.map(({ panel }) => panel).filter(isThere);
@@ -49,7 +51,11 @@ export function Centre() {
   const phase = useReplayedPhase();
   const isTall = useMedia(`(min-height: ${TALL_WINDOW_PX}px)`);
   return (
-    <Tabs.Root className={styles.centre} value={tab} onValueChange={showCentreTab}>
+    <Tabs.Root
+      className={styles.centre}
+      value={tab}
+      onValueChange={(centreTab) => showCentreTab(session, centreTab)}
+    >
       <div className={styles.status}>
         <div>
           <Boundary>

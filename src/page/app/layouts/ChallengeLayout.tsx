@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import type { TestedChallenge } from '../../../model/formats/lessons/Challenge.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import { showCharts, useLayout } from '../../store/layout.ts';
@@ -16,6 +16,8 @@ import styles from './ChallengeLayout.module.css';
 import { DesignArea } from './DesignArea.tsx';
 import { DesktopLayout } from './DesktopLayout.tsx';
 import { PhoneLayout } from './PhoneLayout.tsx';
+import { useWorkspace } from '../../store/session/context.ts';
+import { watchChallenge } from '../../store/challenge/watchChallenge.ts';
 
 interface AreaProps {
   readonly lesson: Lesson;
@@ -23,6 +25,8 @@ interface AreaProps {
 }
 
 export function ChallengeTopBar() {
+  const workspace = useWorkspace();
+  useLayoutEffect(() => watchChallenge(workspace), [workspace]);
   return (
     <ExerciseBar back={<LeaveButton />}>
       <ChallengeControls />
@@ -32,11 +36,12 @@ export function ChallengeTopBar() {
 
 /** The page during a challenge of any level: the task column, and the level's main area beside it. */
 export function ChallengeLayout() {
+  const workspace = useWorkspace();
   const lesson = useLesson(({ state, isComing }) => (isComing ? undefined : state?.lesson));
   const showsCharts = useLayout((layout) => layout.showsCharts);
   const isNarrow = useIsNarrow();
   const isPresenting = useIsPresenting();
-  useEffect(() => listenForClicker(), []);
+  useEffect(() => listenForClicker(workspace), [workspace]);
   const challenge = lesson?.challenge;
   if (lesson === undefined || challenge === undefined || challenge.level === 'lab') return null;
   const charts = isNarrow ? <PhoneLayout /> : <DesktopLayout />;

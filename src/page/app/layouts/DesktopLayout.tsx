@@ -1,6 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
-import { useStore } from 'zustand';
 import { useT } from '../../views/shared/language/useT.ts';
 import { setTimelineExpanded, useLayout } from '../../store/layout.ts';
 import { Player } from '../../views/player/Player.tsx';
@@ -16,6 +15,7 @@ import { WithSidePanel } from '../panels/Docks.tsx';
 import { panelStorage } from '../panels/panelStorage.ts';
 import { useMedia } from '../../ui/useMedia.ts';
 import { WithWorkbench } from '../panels/WithWorkbench.tsx';
+import { useScopedStore } from '../../store/session/context.ts';
 
 /**
  * The desktop layout, with the selected view above the player. The player has a constant height, unless
@@ -64,7 +64,7 @@ function useIsShort(): boolean {
 
 /** The selected view above the timeline, if any. Double-clicking the separator resets its position. */
 function Rows({ children }: { readonly children: ReactNode }) {
-  const { rolloutRows, extraRows } = useStore(neededRowsStore);
+  const { rolloutRows, extraRows } = useScopedStore(neededRowsStore);
   const t = useT();
   const rows = useDefaultLayout({
     id: children ? 'rows' : 'rows-alone',

@@ -24,9 +24,11 @@ import { PanelPane } from '../panels/PanelPane.tsx';
 import styles from './EditorLayout.module.css';
 import { StatusBar } from './StatusBar.tsx';
 import { StepDrawing } from './StepDrawing.tsx';
+import { useWorkspace } from '../../store/session/context.ts';
 
 /** The page while a lesson is edited: the selected step as the learner will see it, beside all steps. */
 export function EditorLayout() {
+  const workspace = useWorkspace();
   const t = useT();
   const outline = useEditor(({ history }) => history?.present);
   const dialog = useEditor((editor) => editor.dialog);
@@ -35,7 +37,7 @@ export function EditorLayout() {
   const hasNodePanel = useLayout(({ openDocks }) => openDocks.includes('nodes'));
   const cover = useCover();
   const isNarrow = useIsNarrow();
-  useEffect(listenForEditorKeys, []);
+  useEffect(() => listenForEditorKeys(workspace), [workspace]);
   if (outline === undefined) return null;
   const terminal = hasWorkbench && (
     <div className={styles.workbench}>

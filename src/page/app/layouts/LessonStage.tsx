@@ -3,7 +3,6 @@ import { hasPart } from '../../../model/formats/lessons/stepParts.ts';
 import { useT } from '../../views/shared/language/useT.ts';
 import { shownParts, useLesson } from '../../store/lesson/lesson.ts';
 import { useWithheld } from '../../store/lesson/useWithheld.ts';
-import { useRun } from '../../store/run.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { Invitation } from '../../views/learn/lesson/Invitation.tsx';
 import { TimeoutSlider } from '../../views/learn/lesson/TimeoutSlider.tsx';
@@ -17,6 +16,7 @@ import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
 import { BusFigures } from '../../views/learn/lesson/BusFigures.tsx';
 import { useIsLargeCluster } from '../../views/shared/largeCluster/useIsLargeCluster.ts';
+import { useRun } from '../../store/session/context.ts';
 
 const LessonProgram = lazyComponent(() =>
   import('../../views/learn/lesson/LessonProgram.tsx').then((part) => part.LessonProgram),

@@ -23,6 +23,7 @@ import styles from './PhoneLayout.module.css';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
+import { useSession } from '../../store/session/context.ts';
 
 const DisplayItems = lazyComponent(() =>
   import('./ViewItems.tsx').then((part) => part.DisplayItems),
@@ -33,6 +34,7 @@ const DisplayItems = lazyComponent(() =>
  * another view. The headline's buttons and the row of Faults, Delay and Views are at the bottom.
  */
 export function PhoneLayout() {
+  const session = useSession();
   const t = useT();
   const [showsDelay, setShowsDelay] = useState(false);
   const isInChallenge = useLesson(challengeOf) !== undefined;
@@ -82,7 +84,9 @@ export function PhoneLayout() {
         <Player
           look="bar"
           isExpanded={shown.name === 'timeline'}
-          onToggle={() => showSheetTab(shown.name === 'timeline' ? 'overview' : 'timeline')}
+          onToggle={() =>
+            showSheetTab(session, shown.name === 'timeline' ? 'overview' : 'timeline')
+          }
         />
       </Boundary>
     </div>
@@ -91,16 +95,18 @@ export function PhoneLayout() {
 
 /** A lab has no fault buttons, and its learner often changes between the terminal and the picture. */
 function StepsSwitch({ shown }: { readonly shown: Panel }) {
+  const session = useSession();
   const t = useT();
   const isTyping = shown.name === 'console';
   return (
-    <Button onClick={() => showSheetTab(isTyping ? 'overview' : 'console')}>
+    <Button onClick={() => showSheetTab(session, isTyping ? 'overview' : 'console')}>
       {t(isTyping ? 'overview.tab' : 'app.terminal')}
     </Button>
   );
 }
 
 function OtherView({ panel }: { readonly panel: Panel }) {
+  const session = useSession();
   const t = useT();
   const title = t(panel.name === 'console' ? 'app.workbench' : `${panel.name}.tab`);
   return (
@@ -113,7 +119,7 @@ function OtherView({ panel }: { readonly panel: Panel }) {
         </div>
       )}
       <div className={styles.head}>
-        <Button look="quiet" onClick={() => showSheetTab('overview')}>
+        <Button look="quiet" onClick={() => showSheetTab(session, 'overview')}>
           <ChevronLeft size={16} aria-hidden />
           {t('overview.tab')}
         </Button>
@@ -134,6 +140,7 @@ function ViewsMenu({
   readonly panels: readonly Panel[];
   readonly shown: Panel;
 }) {
+  const session = useSession();
   const t = useT();
   const { hasConsole } = useBehaviour();
   return (
@@ -142,7 +149,11 @@ function ViewsMenu({
         <DropItem
           key={panel.name}
           isChosen={panel === shown}
-          onSelect={panel.name === 'console' ? showConsole : () => showSheetTab(panel.name)}
+          onSelect={
+            panel.name === 'console'
+              ? () => showConsole(session)
+              : () => showSheetTab(session, panel.name)
+          }
         >
           {t(!hasConsole && panel.name === 'console' ? 'app.terminal' : `${panel.name}.tab`)}
         </DropItem>

@@ -15,6 +15,8 @@ import type { Panel as View } from '../../views/shared/panels/Panel.ts';
 import styles from './PresenterControls.module.css';
 import { ScenarioLine } from '../../views/topbar/ScenarioLine.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
 
 interface ViewsProps {
   readonly views: readonly View[];
@@ -30,6 +32,7 @@ const NO_ROLE = { role: undefined };
 
 /** The controls of a presentation: one button that opens all that the player lacks, and *Back*. */
 export function PresenterControls(views: ViewsProps) {
+  const session = useSession();
   const t = useT();
   // A challenge keeps its top bar, which has *Back*.
   const isInChallenge = useLesson(challengeOf) !== undefined;
@@ -58,17 +61,19 @@ export function PresenterControls(views: ViewsProps) {
           </section>
         </Popover.Content>
       </Popover.Root>
-      {!isInChallenge && <BackButton onClick={goBack} />}
+      {!isInChallenge && <BackButton onClick={() => goBack(session)} />}
     </div>
   );
 }
 
-function goBack(): void {
-  if (guidedStore.getState().replay === null) setPresenting(false);
-  else void endLossReplay();
+function goBack(session: RunSession): void {
+  if (guidedStore.get(session).replay === null) setPresenting(false);
+  else void endLossReplay(session);
 }
 
 function Panel({ views, tab }: ViewsProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const isInChallenge = useLesson(challengeOf) !== undefined;
   return (
@@ -81,7 +86,7 @@ function Panel({ views, tab }: ViewsProps) {
             key={name}
             look="quiet"
             aria-pressed={name === tab}
-            onClick={() => showCentreTab(name)}
+            onClick={() => showCentreTab(session, name)}
           >
             {t(`${name}.tab`)}
           </Button>
@@ -92,11 +97,11 @@ function Panel({ views, tab }: ViewsProps) {
         <Button look="quiet" onClick={() => openDialog('legend')}>
           {t('legend.title')}
         </Button>
-        <Button look="quiet" onClick={showConsole}>
+        <Button look="quiet" onClick={() => showConsole(session)}>
           {t('app.terminal')}
         </Button>
-        {!isInChallenge && canOpenStart() && (
-          <Button look="quiet" onClick={() => loadEditor((editor) => editor.makeLesson())}>
+        {!isInChallenge && canOpenStart(session) && (
+          <Button look="quiet" onClick={() => loadEditor((editor) => editor.makeLesson(workspace))}>
             {t('lessonEditor.make')}
           </Button>
         )}

@@ -1,12 +1,15 @@
 import { useT } from '../../views/shared/language/useT.ts';
 import { holdsData } from '../../../model/protocol/deployment.ts';
-import { ACTUAL_STATE, openViewOf, useViewedNode } from '../../store/layout.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { openViewOf, useViewedNode } from '../../store/layout.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { NodeSelect } from '../../views/shared/controls/NodeSelect.tsx';
+import { ACTUAL_STATE } from '../../store/selection.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 import styles from './SeenBy.module.css';
 
 /** Selects the viewpoint: the actual state, or the cluster as one node sees it. */
 export function SeenBy() {
+  const session = useSession();
   const t = useT();
   const seenBy = useViewedNode();
   const isCluster = useRun(isClusterRun);
@@ -21,7 +24,7 @@ export function SeenBy() {
         cards={cards.filter(holdsData)}
         node={seenBy}
         none={t('app.everyone')}
-        onChoose={openViewOf}
+        onChoose={(node) => openViewOf(session, node)}
       />
     </label>
   );

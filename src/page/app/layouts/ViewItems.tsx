@@ -7,6 +7,7 @@ import { useT } from '../../views/shared/language/useT.ts';
 import type { Panel } from '../../views/shared/panels/Panel.ts';
 import { TrackItems } from '../../views/timeline/TimelineControls.tsx';
 import { useNodeList } from '../panels/DockButtons.tsx';
+import { useSession } from '../../store/session/context.ts';
 
 interface ViewItemsProps {
   readonly views: readonly Panel[];
@@ -15,6 +16,7 @@ interface ViewItemsProps {
 
 /** The items of *More views*: the views without a tab, the node list, and what the page draws. */
 export function ViewItems({ views, current }: ViewItemsProps) {
+  const session = useSession();
   const t = useT();
   const nodes = useNodeList();
   return (
@@ -25,7 +27,7 @@ export function ViewItems({ views, current }: ViewItemsProps) {
           isChosen={name === current.name}
           keys={place.at === 'centre' ? place.key : undefined}
           leadsTo="main"
-          onSelect={() => showCentreTab(name)}
+          onSelect={() => showCentreTab(session, name)}
         >
           {t(`${name}.tab`)}
         </DropItem>

@@ -6,9 +6,8 @@
 import { layoutStore } from '../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
-import { askHost } from '../../store/link/link.ts';
 import { notify } from '../../store/notices.ts';
-import { runStore, type RunState } from '../../store/run.ts';
+import type { RunState } from '../../store/run.ts';
 import { saveOpenVisit } from '../../store/visits.ts';
 import { guidedStore } from '../../store/you/guided.ts';
 import { reloadIfOutdated, wasReloaded } from '../startup/newerBuild.ts';
@@ -16,6 +15,7 @@ import { BEFORE_LOAD, decideNavigation, type NavigationEvent } from './decideNav
 import { readHistoryEntry, writeHistoryEntry } from './historyEntry.ts';
 import { openDestination } from './openDestination.ts';
 import { overlayOf, readOpened, readShown } from './readShown.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /** Browsers limit how often the address can change, so it is not updated during a drag. */
 const QUIET_MS = 400;
@@ -25,28 +25,28 @@ type Dispatch = (event: NavigationEvent) => Promise<void>;
 let enterAgain: (() => Promise<void>) | null = null;
 
 /** Opens the current history entry, and from then on keeps the history and the page in agreement. */
-export function openCurrentEntry(): Promise<void> {
-  return (enterAgain ?? keepAddressBar)();
+export function openCurrentEntry(workspace: Workspace): Promise<void> {
+  return enterAgain?.() ?? keepAddressBar(workspace);
 }
 
-async function keepAddressBar(): Promise<void> {
+async function keepAddressBar(workspace: Workspace): Promise<void> {
   let state = BEFORE_LOAD;
   const dispatch: Dispatch = async (event) => {
     const { state: next, action } = decideNavigation(state, event);
     state = next;
     if (action.type === 'push' || action.type === 'replace')
-      writeHistoryEntry(action.type, action.screen);
+      writeHistoryEntry(workspace, action.type, action.screen);
     if (action.type !== 'open') return;
-    const isAccepted = await openDestination(action.destination);
+    const isAccepted = await openDestination(workspace, action.destination);
     await dispatch({
       type: 'entry.opened',
       request: action.request,
       isAccepted,
-      shown: readOpened(),
+      shown: readOpened(workspace),
     });
     void reportScreen();
   };
-  const reportScreen = watchScreen(dispatch);
+  const reportScreen = watchScreen(workspace, dispatch);
   const enter = (): Promise<void> => dispatch({ type: 'entry.entered', ...readHistoryEntry() });
   enterAgain = enter;
   // Browsers also fire `popstate` when the user enters another URL fragment.
@@ -55,11 +55,11 @@ async function keepAddressBar(): Promise<void> {
     if (history.state === null) void reloadIfOutdated();
     void enter();
   });
-  addEventListener('pagehide', saveRun);
-  document.addEventListener('visibilitychange', saveRun);
+  addEventListener('pagehide', () => saveRun(workspace));
+  document.addEventListener('visibilitychange', () => saveRun(workspace));
   // The address does not hold the step of Follow one write, so each step is saved without delay.
-  guidedStore.subscribe(({ lesson }, previous) => {
-    if (lesson !== null && lesson !== previous.lesson) saveRun();
+  workspace.follow(guidedStore.of, ({ lesson }, previous) => {
+    if (lesson !== null && lesson !== previous.lesson) saveRun(workspace);
   });
   await enter();
   // A cache may have supplied an older page, which rejects a new link or lacks an assigned exercise.
@@ -68,8 +68,8 @@ async function keepAddressBar(): Promise<void> {
   if (mayNeedNewerBuild && !wasReloaded()) void reloadIfOutdated();
 }
 
-function saveRun(): void {
-  if (!isLessonOpen(lessonStore.getState())) saveOpenVisit();
+function saveRun(workspace: Workspace): void {
+  if (!isLessonOpen(lessonStore.get(workspace))) saveOpenVisit(workspace);
 }
 
 /**
@@ -78,18 +78,18 @@ function saveRun(): void {
  *
  * @returns a function that reports the screen now
  */
-function watchScreen(dispatch: Dispatch): () => Promise<void> {
+function watchScreen(workspace: Workspace, dispatch: Dispatch): () => Promise<void> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let warnedId = '';
   const report = async (): Promise<void> => {
-    const shown = readShown();
+    const shown = readShown(workspace);
     if (shown === null) return;
     void dispatch({ type: 'screen.changed', shown });
     const { kind, id } = shown.screen.content;
-    const answer = kind === 'run' ? await askHost('run.address', null) : null;
+    const answer = kind === 'run' ? await workspace.ask('run.address', null) : null;
     if (!answer?.ok) return;
     const { link } = answer.value;
-    const linked = readShown(answer.value);
+    const linked = readShown(workspace, answer.value);
     if (linked?.screen.content.id !== id) return;
     if (link === '' && warnedId !== id) notify('linkTooLong');
     if (link === '') warnedId = id;
@@ -97,17 +97,20 @@ function watchScreen(dispatch: Dispatch): () => Promise<void> {
   };
   // Wait for the current task, which may change several stores.
   const reportNow = (): void => queueMicrotask(() => void report());
-  runStore.subscribe((run, previous) => {
+  workspace.subscribe((run, previous) => {
     if (run.visitId !== previous.visitId) reportNow();
     if (!changesLink(run, previous)) return;
     clearTimeout(timer);
-    timer = setTimeout(() => void report().then(saveRun), QUIET_MS);
+    timer = setTimeout(() => void report().then(() => saveRun(workspace)), QUIET_MS);
   });
-  lessonStore.subscribe(({ state, isComing, supplied }, previous) => {
+  lessonStore.subscribe(workspace, ({ state, isComing, supplied }, previous) => {
     const isMoved = state?.at !== previous.state?.at || isComing !== previous.isComing;
     if (isMoved || supplied !== previous.supplied) reportNow();
   });
-  editedLessonStore.subscribe(({ link }, previous) => link !== previous.link && reportNow());
+  editedLessonStore.subscribe(
+    workspace,
+    ({ link }, previous) => link !== previous.link && reportNow(),
+  );
   layoutStore.subscribe((layout, previous) => {
     const now = overlayOf(layout);
     const before = overlayOf(previous);

@@ -7,11 +7,12 @@
 import { findPractice } from '../../store/findPractice.ts';
 import { guardLeaving } from '../../store/guardLeaving.ts';
 import { readLessonAddress } from '../../store/lesson/lessonAddress.ts';
-import { historyKeyOf, runStore } from '../../store/run.ts';
+import { historyKeyOf } from '../../store/run.ts';
 import { newVisitId } from '../../store/visits.ts';
 import { reportUnsaved } from '../../store/work/unsavedScreens.ts';
 import { findScreen, saveScreen } from './savedScreens.ts';
 import { addressOf, SAVED_ADDRESS, type Screen } from './Screen.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /** Returns the entry as it would be without a secret, or as it is if its screen is not saved here. */
 export function readHistoryEntry(): { readonly address: string; readonly state: unknown } {
@@ -21,13 +22,17 @@ export function readHistoryEntry(): { readonly address: string; readonly state: 
   return { address: location.hash.slice(1), state: history.state };
 }
 
-export function writeHistoryEntry(type: 'push' | 'replace', screen: Screen): void {
+export function writeHistoryEntry(
+  workspace: Workspace,
+  type: 'push' | 'replace',
+  screen: Screen,
+): void {
   const { content, overlay } = screen;
   // A comparison or a question that is too long for a link does not survive a reload.
   const isTooLong = overlay?.link === '';
   guardLeaving('address', isTooLong);
   if (!content.hasSecret && !overlay?.hasSecret) {
-    reportStorage(screen, true);
+    reportStorage(workspace, screen, true);
     return write(type, screen, addressOf(screen));
   }
   const id = (type === 'replace' ? savedIdOfEntry() : null) ?? newVisitId();
@@ -36,7 +41,7 @@ export function writeHistoryEntry(type: 'push' | 'replace', screen: Screen): voi
   const isHidden = (overlay ?? content).hasSecret && address !== '' && !isPractice(address);
   write(type, { savedId: id }, isHidden ? SAVED_ADDRESS + id : address);
   guardLeaving('address', isTooLong || (keptIn === 'memory' && content.kind === 'ownLesson'));
-  reportStorage(screen, keptIn === 'browser');
+  reportStorage(workspace, screen, keptIn === 'browser');
 }
 
 /** The name of a runbook's practice reveals nothing of its run. */
@@ -44,10 +49,14 @@ function isPractice(address: string): boolean {
   return findPractice(readLessonAddress(address)?.name) !== undefined;
 }
 
-function reportStorage({ content, overlay }: Screen, isStored: boolean): void {
+function reportStorage(
+  workspace: Workspace,
+  { content, overlay }: Screen,
+  isStored: boolean,
+): void {
   const isRunUnsaved =
     !isStored && content.kind === 'run' && content.hasSecret && !isPractice(content.link ?? '');
-  const version = historyKeyOf(runStore.getState());
+  const version = historyKeyOf(workspace.session.state);
   reportUnsaved('openRun', isRunUnsaved ? { kind: 'run', version } : null);
   const { kind, link, hasSecret } = overlay ?? {};
   if (link && (kind === 'runs' || kind === 'compare' || kind === 'test'))

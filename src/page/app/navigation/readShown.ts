@@ -4,9 +4,9 @@ import { layoutStore, OVERLAYS, type LayoutState } from '../../store/layout.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress, writeLinkAddress } from '../../store/lesson/lessonAddress.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
-import { inputsOfBranch, runStore } from '../../store/run.ts';
 import type { ShownScreen } from './decideNavigation.ts';
 import { draftView, type View } from './Screen.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /**
  * Describes what the page shows now.
@@ -14,15 +14,18 @@ import { draftView, type View } from './Screen.ts';
  * @param address the link of the open run, if it is known
  * @returns null if no run is open, or while a lesson is being opened
  */
-export function readShown(address: Partial<RunAddress> = {}): ShownScreen | null {
-  const { phase, visitId, branches } = runStore.getState();
-  const { state, isComing, supplied } = lessonStore.getState();
+export function readShown(
+  workspace: Workspace,
+  address: Partial<RunAddress> = {},
+): ShownScreen | null {
+  const { phase, visitId, branches } = workspace.session.state;
+  const { state, isComing, supplied } = lessonStore.get(workspace);
   if (phase !== 'running' || isComing) return null;
   const overlay = overlayOf(layoutStore.getState());
   if (state === null) {
     const revision = branches.reduce((sum, { inputs }) => sum + inputs.length, 0);
     const run: View = { kind: 'run', id: visitId, link: address.link ?? null };
-    const { lesson, link } = editedLessonStore.getState();
+    const { lesson, link } = editedLessonStore.get(workspace);
     const content = lesson === null ? marked(run, address.hasSecret) : draftView(link);
     return { screen: { content, overlay }, revision };
   }
@@ -41,8 +44,10 @@ export function readShown(address: Partial<RunAddress> = {}): ShownScreen | null
 }
 
 /** Describes a screen that has just been opened. If its run has a secret, so has the link that opened it. */
-export function readOpened(): ShownScreen | null {
-  return readShown({ hasSecret: containsSecret([runStore.getState().setup, inputsOfBranch()]) });
+export function readOpened(workspace: Workspace): ShownScreen | null {
+  return readShown(workspace, {
+    hasSecret: containsSecret([workspace.session.state.setup, workspace.session.inputs]),
+  });
 }
 
 export function overlayOf({ dialog, dialogLink, hasLinkSecret }: LayoutState): View | null {

@@ -5,9 +5,11 @@ import { useWorkRevision } from '../../store/work/workStatus.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from '../../ui/NoticeBar.module.css';
 import { useT } from '../../views/shared/language/useT.ts';
+import { useWorkspace } from '../../store/session/context.ts';
 
 /** Offers the open exercise's other attempts, the oldest first, so that switching visits them all. */
 export function AttemptNotice() {
+  const workspace = useWorkspace();
   const t = useT();
   const open = useLesson(({ state, isComing }) => (isComing ? null : state));
   const isRestoring = useAttempt((attempt) => attempt.isRestoring);
@@ -19,7 +21,7 @@ export function AttemptNotice() {
     <div className={styles.notice} data-wraps>
       <output>{t('app.otherAttempts', { count: others.length })}</output>
       <span className={styles.buttons}>
-        <Button disabled={isRestoring} onClick={() => switchAttempt(oldest)}>
+        <Button disabled={isRestoring} onClick={() => switchAttempt(workspace, oldest)}>
           {t('app.openAttempt')}
         </Button>
         <Button onClick={() => deleteAttempt(open.lesson, open.seed, oldest)}>

@@ -2,9 +2,9 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useT } from '../../views/shared/language/useT.ts';
 import { layoutStore, openDialog, type DialogName } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ErrorBoundary, type RenderFailure } from '../../ui/ErrorBoundary.tsx';
+import { useSession } from '../../store/session/context.ts';
 import styles from './Boundary.module.css';
 
 /**
@@ -12,9 +12,9 @@ import styles from './Boundary.module.css';
  * retried when another run is opened.
  */
 export function Boundary({ children }: { readonly children: ReactNode }) {
-  const generation = useRun((run) => run.generation);
+  const session = useSession();
   return (
-    <ErrorBoundary fallback={inPlace} resetKey={generation}>
+    <ErrorBoundary fallback={inPlace} resetKey={session}>
       {children}
     </ErrorBoundary>
   );

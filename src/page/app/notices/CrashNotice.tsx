@@ -4,9 +4,9 @@ import type { ProcessCrashInput } from '../../../model/protocol/WorldInput.ts';
 import { latestCrash } from '../../store/crashes.ts';
 import { openDialog } from '../../store/layout.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { crashWords } from '../../views/shared/labels/crashWords.ts';
+import { useRun } from '../../store/session/context.ts';
 import styles from '../../ui/NoticeBar.module.css';
 
 /**
@@ -18,9 +18,9 @@ export function CrashNotice() {
   const crash = useRun(latestCrash);
   const isLive = useRun((run) => run.isLive);
   const name = useNameOf()(crash?.process ?? -1);
-  const generation = useRun((run) => run.generation);
+  const visitId = useRun((run) => run.visitId);
   const [read, setRead] = useState('');
-  if (crash === null || read === keyOf(crash, generation)) return null;
+  if (crash === null || read === keyOf(crash, visitId)) return null;
   return (
     <div className={styles.notice} role="alert">
       <span>
@@ -29,16 +29,13 @@ export function CrashNotice() {
       </span>
       <span className={styles.buttons}>
         {!isLive && <Button onClick={() => openDialog('share')}>{t('topbar.share')}</Button>}
-        <Button onClick={() => setRead(keyOf(crash, generation))}>{t('app.dismiss')}</Button>
+        <Button onClick={() => setRead(keyOf(crash, visitId))}>{t('app.dismiss')}</Button>
       </span>
     </div>
   );
 }
 
-/**
- * Returns a key that identifies a crash. It includes `generation`, the count of runs opened so far,
- * because a different run may crash at the same point.
- */
-function keyOf({ process, events }: ProcessCrashInput, generation: number): string {
-  return `${generation} ${process} ${events}`;
+/** Returns a key that identifies a crash. The same crash in another run has another key. */
+function keyOf({ process, events }: ProcessCrashInput, visitId: string): string {
+  return `${visitId} ${process} ${events}`;
 }

@@ -1,11 +1,10 @@
-import { useStore } from 'zustand';
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../../views/shared/language/useT.ts';
 import { repeatedFailureStore } from '../../store/failedRuns.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { pushEmptyEntry } from '../navigation/historyEntry.ts';
+import { useRun, useScopedStore } from '../../store/session/context.ts';
 import styles from './Screens.module.css';
 
 const CopyReport = lazyComponent(() => import('./CopyReport.tsx').then((part) => part.CopyReport));
@@ -18,7 +17,7 @@ export function CrashScreen({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const crash = useRun((run) => (run.phase === 'crashed' ? run.crash : null));
-  const isRepeated = useStore(repeatedFailureStore);
+  const isRepeated = useScopedStore(repeatedFailureStore);
   const canReturn = !isLive && (location.hash !== '' || history.state !== null);
   const startNewRun = (): void => {
     pushEmptyEntry();

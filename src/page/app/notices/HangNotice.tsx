@@ -5,13 +5,15 @@ import { PROGRAM_BLOCKED } from '../../../model/protocol/programWatch.ts';
 import { allowProgram, hangStore } from '../../store/application/blockedPrograms.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
 import { showWorkbench } from '../../store/layout.ts';
-import { runStore } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { followSource, showSource } from '../../views/workbench/program/drafts.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession } from '../../store/session/context.ts';
 import styles from '../../ui/NoticeBar.module.css';
 
 /** Offers to stop a busy program, and explains why a program was stopped or not started. */
 export function HangNotice() {
+  const session = useSession();
   const t = useT();
   const { notice, stop } = useStore(hangStore);
   useEffect(() => {
@@ -30,10 +32,10 @@ export function HangNotice() {
       <span>{t(`program.${notice.kind}`)}</span>
       <span className={styles.buttons}>
         {EMBEDDING === null && (
-          <Button onClick={() => edit(notice.source)}>{t('program.edit')}</Button>
+          <Button onClick={() => edit(session, notice.source)}>{t('program.edit')}</Button>
         )}
         {notice.kind === 'blocked' && (
-          <Button onClick={() => allow(notice.source)}>{t('program.allow')}</Button>
+          <Button onClick={() => allow(session, notice.source)}>{t('program.allow')}</Button>
         )}
         <Button onClick={() => hangStore.setState({ notice: null })}>{t('app.dismiss')}</Button>
       </span>
@@ -41,13 +43,13 @@ export function HangNotice() {
   );
 }
 
-function edit(source: string): void {
+function edit(session: RunSession, source: string): void {
   showSource(source);
-  showWorkbench('application');
+  showWorkbench(session, 'application');
 }
 
-function allow(source: string): void {
+function allow(session: RunSession, source: string): void {
   allowProgram(source);
   // The address bar keeps a link that was refused.
-  if (runStore.getState().linkError?.code === PROGRAM_BLOCKED.code) location.reload();
+  if (session.state.linkError?.code === PROGRAM_BLOCKED.code) location.reload();
 }

@@ -8,11 +8,11 @@ import {
   outcomeChanges,
 } from '../../../analysis/runs/headline/outcomeChanges.ts';
 import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
-import { runStore, useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import styles from '../../ui/NoticeBar.module.css';
 import { HANG_CODES } from '../../../model/protocol/programWatch.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 const SELF_EXPLANATORY: ReadonlySet<string> = new Set([
   'noSandbox',
@@ -28,6 +28,7 @@ const WatchButton = lazyComponent(() =>
  * A notice about the opened link or file, shown once at the top of the page until it is dismissed.
  */
 export function LinkNotice() {
+  const session = useSession();
   const t = useT();
   const error = useRun((run) => run.linkError);
   // The headline quotes the title until the run is played.
@@ -42,7 +43,7 @@ export function LinkNotice() {
             <span className={styles.detail}>{t('app.linkDetails', { text: error.text })}</span>
           )}
         </span>
-        <Button onClick={() => runStore.setState({ linkError: null })}>{t('app.dismiss')}</Button>
+        <Button onClick={() => session.setState({ linkError: null })}>{t('app.dismiss')}</Button>
       </div>
     );
   if (texts.length === 0 && title === null) return null;
@@ -52,7 +53,7 @@ export function LinkNotice() {
         {title !== null && <b>{bidiIsolate(title)}</b>} {texts.join(' ')}
       </output>
       {title !== null && <WatchButton />}
-      <Button onClick={() => runStore.setState({ sharedNote: null, sharedTitle: null })}>
+      <Button onClick={() => session.setState({ sharedNote: null, sharedTitle: null })}>
         {t('app.dismiss')}
       </Button>
     </div>

@@ -1,6 +1,6 @@
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../../views/shared/language/useT.ts';
-import { useRun } from '../../store/run.ts';
+import { useRun } from '../../store/session/context.ts';
 import styles from './Screens.module.css';
 
 export function LoadingScreen() {

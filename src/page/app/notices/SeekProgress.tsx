@@ -1,16 +1,17 @@
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../../views/shared/language/useT.ts';
 import { useLayout } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { canCancelSeek, cancelSeek } from '../../store/time/seek.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
+import { useRun, useSession } from '../../store/session/context.ts';
 import styles from './SeekProgress.module.css';
 
 const TENTH_US = 100_000;
 
 /** Shows the progress of a long seek, with a button that cancels it. */
 export function SeekProgress() {
+  const session = useSession();
   const t = useT();
   const transport = useRun((run) =>
     run.phase === 'running' && run.transport.seeking ? run.transport : null,
@@ -26,8 +27,8 @@ export function SeekProgress() {
         aria-label={text}
         {...(fromUs < toUs && { max: toUs - fromUs, value: transport.nowUs - fromUs })}
       />
-      {canCancelSeek() && (
-        <Button onClick={cancelSeek}>
+      {canCancelSeek(session) && (
+        <Button onClick={() => cancelSeek(session)}>
           {t('topbar.cancelSeek')} <Kbd keys="Esc" />
         </Button>
       )}

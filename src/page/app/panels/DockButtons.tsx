@@ -7,14 +7,16 @@ import { setDockOpen, showNodeList, useLayout } from '../../store/layout.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useCover } from './Docks.tsx';
 import { listTerminals, useTerminals } from '../../store/terminal/terminals.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** A run without the page's own redis-cli has this button only while its terminals are closed. */
 export function TerminalButton() {
+  const session = useSession();
   const t = useT();
   const isOpen = useLayout(({ openDocks }) => openDocks.includes('console'));
   const { hasConsole } = useBehaviour();
   const isAtConsole = useTerminals(
-    (state) => state.isAtConsole && !state.showsFiles && listTerminals()[0] === 1,
+    (state) => state.isAtConsole && !state.showsFiles && listTerminals(session)[0] === 1,
   );
   const showsTerminal = useLayout(({ workbenchPart }) => workbenchPart === 'terminal');
   const showsConsole = isOpen && showsTerminal && isAtConsole;
@@ -26,7 +28,7 @@ export function TerminalButton() {
       keys="/"
       icon={<Terminal size={16} aria-hidden />}
       pressed={showsConsole}
-      onClick={() => (showsConsole ? setDockOpen('console', false) : showConsole())}
+      onClick={() => (showsConsole ? setDockOpen('console', false) : showConsole(session))}
     />
   );
 }

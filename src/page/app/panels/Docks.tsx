@@ -14,6 +14,7 @@ import { PanelPane } from './PanelPane.tsx';
 import { PANELS } from './panels.ts';
 import { panelStorage } from './panelStorage.ts';
 import { useIsShown } from './shownPanels.ts';
+import { useWorkspace } from '../../store/session/context.ts';
 
 /** The IDs under which the browser stores the widths, and the side panel's default width in px. */
 const WIDTHS = {
@@ -37,6 +38,7 @@ export function useCover(): PanelSpec | undefined {
  * panel or the node panel.
  */
 export function WithSidePanel({ children }: { readonly children: ReactNode }) {
+  const workspace = useWorkspace();
   const t = useT();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const wanted = useSideContent();
@@ -48,8 +50,8 @@ export function WithSidePanel({ children }: { readonly children: ReactNode }) {
     onlySaveAfterUserInteractions: true,
   });
   useEffect(
-    () => (isPresenting ? undefined : onNodeClick(() => openNodePanel('inspector'))),
-    [isPresenting],
+    () => (isPresenting ? undefined : onNodeClick(workspace, () => openNodePanel('inspector'))),
+    [workspace, isPresenting],
   );
   return (
     <Group {...sizes} className={styles.group}>

@@ -2,7 +2,7 @@ import { ChevronLeft, X } from 'lucide-react';
 import { Activity, useEffect, useRef, type RefObject } from 'react';
 import { useT } from '../../views/shared/language/useT.ts';
 import { openNodePanel, setDockOpen, useLayout, layoutStore } from '../../store/layout.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -18,6 +18,7 @@ import { panel as settings } from '../../views/sidePanel/settings/panel.tsx';
 import { DEPLOYMENT_BUTTON } from '../../views/topbar/DeploymentMenu.tsx';
 import { TRAFFIC_BUTTON } from '../../views/shared/controls/useTrafficButton.ts';
 import { panel as traffic } from '../../views/sidePanel/traffic/panel.tsx';
+import { useRun } from '../../store/session/context.ts';
 
 const PANEL_ID = 'node-panel';
 /** Selects the button whose menu opens the node list. It takes the focus when the panel closes. */

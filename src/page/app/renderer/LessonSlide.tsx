@@ -1,7 +1,5 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { LessonState } from '../../../content/lessons/LessonState.ts';
 import { exampleAction } from '../../../content/lessons/moves.ts';
 import { predictionBefore } from '../../../content/lessons/predictions.ts';
@@ -9,21 +7,23 @@ import { runNumberAt } from '../../../content/lessons/stepNumbers.ts';
 import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
 import type { PredictionOption } from '../../../model/formats/lessons/Lesson.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { renderingStore } from '../../store/time/rendering.ts';
+import { pageClockStore } from '../../store/time/rendering.ts';
 import { speedKeyOf } from '../../views/learn/lesson/Ruler.tsx';
 import { Sentence } from '../../views/learn/lesson/Sentence.tsx';
 import { useLocalized } from '../../views/shared/labels/useLocalized.ts';
 import { useT } from '../../views/shared/language/useT.ts';
 import { LessonStage } from '../layouts/LessonStage.tsx';
+import { createWorkspaceStore } from '../../store/session/scoped.ts';
+import { useScopedStore } from '../../store/session/context.ts';
 import styles from './LessonSlide.module.css';
 
 /** The correct option, while the slide of an answer is shown. */
-export const answerStore = createStore<PredictionOption | null>()(() => null);
+export const answerStore = createWorkspaceStore<PredictionOption | null>(() => null);
 
 /** A lesson's step without its controls. The video rests for long enough to read the `data-read` elements. */
 export function LessonSlide(): ReactNode {
   const state = useLesson((open) => open.state);
-  const answer = useStore(answerStore);
+  const answer = useScopedStore(answerStore);
   if (state === null) return null;
   const { steps } = state.lesson;
   return (
@@ -44,7 +44,7 @@ export function LessonSlide(): ReactNode {
 
 function Heading({ state: { lesson, at } }: { readonly state: LessonState }): ReactNode {
   const t = useT();
-  const speed = useStore(renderingStore, (frame) => frame?.speed ?? 0);
+  const speed = useScopedStore(pageClockStore, (frame) => frame?.speed ?? 0);
   const run = runNumberAt(lesson, at);
   return (
     <header className={styles.heading}>

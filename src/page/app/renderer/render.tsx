@@ -5,14 +5,12 @@ import { correctOptionOf, type LessonState } from '../../../content/lessons/Less
 import { playThrough } from '../../../content/lessons/rendering/playThrough.ts';
 import { takeRun } from '../../store/lesson/pageHost.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
-import '../../store/lesson/showStepHighlights.ts';
+
 import { selectNodeForPanel } from '../../store/lesson/selectNodeForPanel.ts';
-import { onFrame } from '../../store/link/frameLoop.ts';
-import { askHost, connectHost } from '../../store/link/link.ts';
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { readOverdueFacts } from '../../store/nodeFacts.ts';
 import { settingsStore, type SettingsState } from '../../store/settings.ts';
-import { renderingStore } from '../../store/time/rendering.ts';
+import { pageClockStore } from '../../store/time/rendering.ts';
 import { loadFonts } from '../../ui/fonts.ts';
 import { loadCommonParts } from '../../ui/lazy.tsx';
 import { embeddedFonts } from '../../ui/picture/embeddedFonts.ts';
@@ -24,49 +22,69 @@ import { redrawOnChange } from '../startup/redrawOnChange.ts';
 import { initLanguage } from '../strings/language.ts';
 import { LessonCamera } from './LessonCamera.ts';
 import { answerStore, LessonSlide } from './LessonSlide.tsx';
+import type { Workspace } from '../../store/session/session.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import type { LessonHost } from '../../../content/lessons/LessonHost.ts';
+import { OpenRun } from '../OpenRun.tsx';
+import { showStepHighlights } from '../../store/lesson/showStepHighlights.ts';
+import { connectHost } from '../../store/session/connectHost.ts';
 
 export async function render(
+  workspace: Workspace,
   job: RenderJob,
   settings: SettingsState,
   worker: Worker,
 ): Promise<void> {
-  await preparePage(settings, worker);
+  await preparePage(workspace, settings, worker);
   const root = document.getElementById('root') as HTMLElement;
-  const camera = new LessonCamera(root, job, await embeddedFonts());
+  const camera = new LessonCamera(workspace, root, job, await embeddedFonts());
   createRoot(root, { onUncaughtError: (error) => camera.fail(error) }).render(
-    <Tooltip.Provider>
-      <LessonSlide />
-    </Tooltip.Provider>,
+    <OpenRun workspace={workspace}>
+      <Tooltip.Provider>
+        {' '}
+        <LessonSlide />{' '}
+      </Tooltip.Provider>
+    </OpenRun>,
   );
-  const host = { ask: askHost, opened: takeRun, play: camera.play, changed: showState };
+  const host: LessonHost = {
+    ask: workspace.ask,
+    opened: (run) => takeRun(workspace, run),
+    play: camera.play,
+    changed: (state) => showState(workspace, state),
+  };
   const missed = await playThrough(host, job.lesson, job.seed, async (state) => {
     await camera.rest();
     const reveals = state.lesson.steps[state.at]?.reveals === true;
     const option = reveals ? correctOptionOf(state, state.facts) : undefined;
     if (option === undefined) return;
-    answerStore.setState(option, true);
+    answerStore.set(workspace, option);
     await camera.rest();
-    answerStore.setState(null, true);
+    answerStore.set(workspace, null);
   });
   if (missed !== null) throw new Error(currentWords()('export.missed', { step: missed + 1 }));
 }
 
-async function preparePage(settings: SettingsState, worker: Worker): Promise<void> {
-  renderingStore.setState({ atMs: 0, speed: 0 }, true);
+async function preparePage(
+  workspace: Workspace,
+  settings: SettingsState,
+  worker: Worker,
+): Promise<void> {
+  pageClockStore.set(workspace, { videoMs: 0, speed: 0 });
   settingsStore.setState({ ...settings, motion: 'full' });
   applyAppearance();
   loadFonts();
   // The worker fetches the engine when it receives its first message.
   worker.postMessage(null);
-  await Promise.all([initLanguage(settings.language), connectHost(worker)]);
+  await Promise.all([initLanguage(settings.language), connectHost(workspace, worker)]);
   await Promise.all([loadCommonParts(), document.fonts.ready]);
-  redrawOnChange();
-  onFrame(readOverdueFacts);
-  for (const panel of PANELS) panel.startSampling?.();
-  subscribeToSections({ isOnRequest: true });
+  redrawOnChange(workspace);
+  showStepHighlights(workspace);
+  onTick(workspace, (timeMs) => readOverdueFacts(workspace.session, timeMs));
+  for (const panel of PANELS) panel.startSampling?.(workspace.session);
+  subscribeToSections(workspace, { isOnRequest: true });
 }
 
-function showState(state: LessonState): void {
-  selectNodeForPanel(state);
-  lessonStore.setState({ state });
+function showState(workspace: Workspace, state: LessonState): void {
+  selectNodeForPanel(workspace, state);
+  lessonStore.set(workspace, { state });
 }

@@ -1,9 +1,9 @@
 import { valueOf } from '../../../content/lessons/proposal/locateSteps.ts';
 import { applyClockStep } from '../../store/link/applyTransport.ts';
-import { askHost, countRequests, whenAnswered } from '../../store/link/link.ts';
 import { requestRedraw } from '../../store/link/redraw.ts';
 import { whenShownPartsLoaded } from '../../ui/lazy.tsx';
 import { currentWords } from '../../views/shared/language/useT.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /** A view needs a few rounds to measure its room, load its parts and ask for its data. */
 const ROUNDS_MAX = 30;
@@ -15,15 +15,19 @@ const ROUNDS_MAX = 30;
  * @param holdAnimations is called whenever the page may have started an animation
  * @param onState is called when the run's state has arrived
  */
-export async function settle(holdAnimations: () => void, onState?: () => void): Promise<void> {
+export async function settle(
+  workspace: Workspace,
+  holdAnimations: () => void,
+  onState?: () => void,
+): Promise<void> {
   let hasChanged = false;
   const observer = new MutationObserver(() => (hasChanged = true));
   observer.observe(document.body, { subtree: true, childList: true });
   try {
     for (let round = 0; round < ROUNDS_MAX; round++) {
-      valueOf(await askHost('view.publish', null));
-      applyClockStep();
-      const requests = countRequests();
+      valueOf(await workspace.ask('view.publish', null));
+      applyClockStep(workspace.session);
+      const requests = workspace.link?.requests;
       if (round === 0) onState?.();
       await nextTask();
       holdAnimations();
@@ -32,8 +36,8 @@ export async function settle(holdAnimations: () => void, onState?: () => void): 
       if (!(await whenShownPartsLoaded())) throw new Error(currentWords()('notices.notLoaded'));
       await nextTask();
       holdAnimations();
-      await whenAnswered();
-      if (!hasChanged && countRequests() === requests) return;
+      await workspace.link?.whenAnswered();
+      if (!hasChanged && workspace.link?.requests === requests) return;
     }
   } finally {
     observer.disconnect();

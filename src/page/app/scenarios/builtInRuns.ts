@@ -12,13 +12,13 @@ import type { ScenarioChoice, Scenario } from '../../../content/scenarios/Scenar
 import { SANDBOXES } from '../../../content/scenarios/scenarios.ts';
 import { TAUGHT_BY } from '../../../content/scenarios/taughtBy.ts';
 import { requestOrNotify } from '../../store/actions.ts';
-import { runStore } from '../../store/run.ts';
 import { openScenario, serverForNewRun } from '../../store/chosenServer.ts';
 import { notify } from '../../store/notices.ts';
 import { scenarioTitle } from '../../views/shared/labels/scenarioTitle.ts';
 import type { BuiltInRun } from '../../views/learn/topics/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 import { openLab } from '../../store/openLab.ts';
+import type { RunSession, Workspace } from '../../store/session/session.ts';
 
 const PREVIEWS = previewLines
   .split('\n')
@@ -26,23 +26,24 @@ const PREVIEWS = previewLines
   .map((line) => JSON.parse(line) as ScenarioPreview);
 
 /** Returns the listed runs in the order of Learn, with their titles in the current language. */
-export function builtInRuns(): readonly BuiltInRun[] {
+export function builtInRuns(workspace: Workspace): readonly BuiltInRun[] {
   const offerAll = (names: readonly string[], home: string): readonly BuiltInRun[] =>
     names
       .flatMap((name) => BUILT_IN_SCENARIOS.filter((one) => one.name === name))
-      .flatMap((scenario) => offerScenario(scenario, home) ?? []);
+      .flatMap((scenario) => offerScenario(workspace, scenario, home) ?? []);
   return [
-    ...OWN_RUNS.map(offerOwn),
+    ...OWN_RUNS.map((own) => offerOwn(workspace, own)),
     ...TOPICS.flatMap(({ name, scenarios }) => offerAll(scenarios, name)),
     ...offerAll(
       SANDBOXES.map(({ scenario }) => scenario),
       'new',
     ),
-    offerLab(),
+    offerLab(workspace),
   ];
 }
 
 function offerScenario(
+  workspace: Workspace,
   { name, about, setting, choices, pausesAtUs }: Scenario,
   home: string,
 ): BuiltInRun | null {
@@ -60,18 +61,18 @@ function offerScenario(
     runs: [setting, ...choices.map(ownWordsOf)],
     open: async () => {
       const server = home === 'new' ? serverForNewRun() : undefined;
-      if ((await openScenario(first.setup, first.inputs, server)) && pausesAtUs)
-        await playUntil(pausesAtUs);
+      if ((await openScenario(workspace, first.setup, first.inputs, server)) && pausesAtUs)
+        await playUntil(workspace.session, pausesAtUs);
     },
   };
 }
 
-async function playUntil(untilUs: number): Promise<void> {
-  const seconds = (untilUs - runStore.getState().transport.nowUs) / SECOND_US;
-  await requestOrNotify('transport.glide', { legs: [{ untilUs, seconds }], stops: true });
+async function playUntil(session: RunSession, untilUs: number): Promise<void> {
+  const seconds = (untilUs - session.state.transport.nowUs) / SECOND_US;
+  await requestOrNotify(session, 'transport.glide', { legs: [{ untilUs, seconds }], stops: true });
 }
 
-function offerLab(): BuiltInRun {
+function offerLab(workspace: Workspace): BuiltInRun {
   return {
     name: 'lab',
     title: scenarioTitle('lab'),
@@ -80,14 +81,14 @@ function offerLab(): BuiltInRun {
     preview: null,
     nodes: [],
     runs: ['terminal shell tutorial 终端 教程'],
-    open: openLab,
+    open: () => openLab(workspace),
   };
 }
 
-function offerOwn({ load, ...card }: OwnRun): BuiltInRun {
+function offerOwn(workspace: Workspace, { load, ...card }: OwnRun): BuiltInRun {
   const open = (): Promise<void> =>
     load().then(
-      ({ text }) => openRunFile(new File([text], card.title)),
+      ({ text }) => openRunFile(workspace, new File([text], card.title)),
       () => notify('problem', 'bad', { text: card.title }),
     );
   return {

@@ -1,5 +1,5 @@
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
-import { runStore } from '../../store/run.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /** A summary that takes longer than an animation frame to render interrupts the picture's motion. */
 const SLOW_MS = 16;
@@ -12,17 +12,18 @@ const FAST_MS = 8;
  *
  * @returns a function that stops measuring
  */
-export function adaptToSlowComputer(): () => void {
+export function adaptToSlowComputer(workspace: Workspace): () => void {
   let costsMs = [0, 0, 0];
   let unsubscribe: (() => void) | null = null;
   const noteCost = (costMs: number): void => {
     costsMs = [...costsMs.slice(1), costMs];
-    if (Math.min(...costsMs) > SLOW_MS) unsubscribe ??= subscribeToSections({ isSlowPage: true });
+    if (Math.min(...costsMs) > SLOW_MS)
+      unsubscribe ??= subscribeToSections(workspace, { isSlowPage: true });
     if (Math.max(...costsMs) > FAST_MS) return;
     unsubscribe?.();
     unsubscribe = null;
   };
-  return runStore.subscribe(({ summary }, previous) => {
+  return workspace.subscribe(({ summary }, previous) => {
     if (summary === previous.summary) return;
     const startMs = performance.now();
     // React renders in a microtask, which a later subscriber queues.

@@ -7,10 +7,7 @@ import '../theme.css';
 import { initLanguage } from '../strings/language.ts';
 import { attachRun } from '../../store/actions.ts';
 import { watchFailures } from '../../store/failedRuns.ts';
-import { onFrame } from '../../store/link/frameLoop.ts';
-import { askHost, connectHost } from '../../store/link/link.ts';
 import { readOverdueFacts } from '../../store/nodeFacts.ts';
-import { runStore } from '../../store/run.ts';
 import { settingsStore } from '../../store/settings.ts';
 import { sendSubscription } from '../../store/link/subscriptions.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
@@ -27,6 +24,11 @@ import { openCurrentEntry } from '../navigation/addressBar.ts';
 import { PANELS } from '../panels/panels.ts';
 import { reopenWithoutProgram } from '../../store/application/reopenWithoutProgram.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
+import type { Workspace } from '../../store/session/session.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
+import { OpenRun } from '../OpenRun.tsx';
+import { connectHost } from '../../store/session/connectHost.ts';
+import { watchModes } from '../../store/modes.ts';
 
 /**
  * Resolves when the first run is open and the page's remaining parts have been fetched.
@@ -38,58 +40,77 @@ import { HTML_FILE } from '../../store/htmlFile.ts';
  * @param open opens the first run or lesson
  */
 export async function startPage(
+  workspace: Workspace,
   makePort: () => WorkerPort,
   isLive = false,
-  open: () => Promise<unknown> = isLive ? attachRun : openCurrentEntry,
+  open: () => Promise<unknown> = isLive
+    ? () => attachRun(workspace)
+    : () => openCurrentEntry(workspace),
 ): Promise<void> {
-  runStore.setState({ isLive });
-  if (!isLive) watchFailures();
+  workspace.session.setState({ isLive });
+  if (!isLive) watchFailures(workspace);
   applyAppearance();
   loadFonts();
   await initLanguage(settingsStore.getState().language);
   const root = document.getElementById('root');
   if (!root) return;
-  redrawOnChange();
-  adaptToSlowComputer();
-  onFrame(readOverdueFacts);
-  for (const panel of PANELS) panel.startSampling?.();
-  const opened = start(makePort, () => shown.then(open));
-  const shown = showPage(root, () => void start(makePort, open));
+  redrawOnChange(workspace);
+  watchModes(workspace);
+  adaptToSlowComputer(workspace);
+  onTick(workspace, (timeMs) => readOverdueFacts(workspace.session, timeMs));
+  for (const panel of PANELS) panel.startSampling?.(workspace.session);
+  const opened = start(workspace, makePort, () => shown.then(open));
+  const shown = showPage(workspace, root, () => void start(workspace, makePort, open));
   await opened;
   // An HTML file has nothing to download, and lacks some of the parts.
   if (HTML_FILE !== null) return;
   // The recorded opening answers no queries, so this reply means that the engine has taken over.
   // Until then, prefetching would compete with the engine for the network and the CPU.
-  await askHost('branch.list', null);
-  await prefetchLazyParts(watchForQuiet(window));
+  await workspace.ask('branch.list', null);
+  await prefetchLazyParts(watchForQuiet(workspace, window));
   performance.mark('prefetched');
 }
 
 /** Renders the top bar and the loading screen, which the browser can paint before a run opens. */
-async function showPage(root: HTMLElement, onRestart: () => void): Promise<void> {
+async function showPage(
+  workspace: Workspace,
+  root: HTMLElement,
+  onRestart: () => void,
+): Promise<void> {
   await waitForWorker();
   createRoot(root).render(
-    <Boundary>
-      <App onRestart={onRestart} />
-    </Boundary>,
+    <OpenRun workspace={workspace}>
+      <Boundary>
+        {' '}
+        <App onRestart={onRestart} />{' '}
+      </Boundary>
+    </OpenRun>,
   );
   // React renders in a separate task, which it has queued ahead of this timer.
   await new Promise((resolve) => setTimeout(resolve));
 }
 
 /** @param open opens the first run or lesson, once the worker is ready */
-async function start(makePort: () => WorkerPort, open: () => Promise<unknown>): Promise<void> {
-  runStore.setState({ phase: 'loading', crash: null, linkError: null });
+async function start(
+  workspace: Workspace,
+  makePort: () => WorkerPort,
+  open: () => Promise<unknown>,
+): Promise<void> {
+  workspace.session.setState({ phase: 'loading', crash: null, linkError: null });
   // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
   try {
-    await connectHost(makePort(), () => void start(makePort, reopenWithoutProgram));
+    await connectHost(
+      workspace,
+      makePort(),
+      () => void start(workspace, makePort, () => reopenWithoutProgram(workspace)),
+    );
   } catch {
     // The site's security policy forbids workers, or its Trusted Types policy rejects the worker's
     // URL.
-    runStore.setState({ phase: 'lost' });
+    workspace.session.setState({ phase: 'lost' });
     return;
   }
-  sendSubscription(true);
+  sendSubscription(workspace, true);
   await open();
-  sendSubscription(true);
+  sendSubscription(workspace, true);
 }

@@ -3,9 +3,11 @@ import { testFiles } from '../testedFiles.ts';
 import { TEST_RULES } from './ProjectRules.ts';
 import type { ProjectSource } from './ProjectSource.ts';
 import { readOrNotify } from './readOrNotify.ts';
+import type { Workspace } from '../../store/session/session.ts';
 
 /** Opens Test with the files of folders or archives, and with the single files that came with them. */
 export async function testProjects(
+  workspace: Workspace,
   sources: readonly ProjectSource[],
   singleFiles: readonly GivenFile[] = [],
 ): Promise<void> {
@@ -16,5 +18,5 @@ export async function testProjects(
     for (const { path, text } of project.files)
       if (!path.endsWith('/')) given.push({ name: `${project.name}/${path}`, text, isFound: true });
   }
-  await testFiles(given);
+  await testFiles(workspace, given);
 }

@@ -31,7 +31,7 @@ export function FigureControls({ figure, state, language, root, run }: ControlsP
     const isMoving = status === 'playing' || status === 'paused';
     if (!run || !isMoving || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void run.link.ask('run.link', null).then((payload) => location.assign(urlOf(payload)));
+    void run.ask('run.link', null).then((payload) => location.assign(urlOf(payload)));
   };
   return (
     <div className="controls">

@@ -13,7 +13,7 @@ import { useFit } from '../../views/picture/cards/useFit.ts';
  */
 export type FigureRooms = Readonly<Record<'wide' | 'narrow', Room>>;
 
-interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'model'> {
+interface FigurePictureProps extends Pick<SurfaceProps, 'model'> {
   readonly rooms: FigureRooms;
   readonly size: keyof FigureRooms;
   /** The width on the screen, which the canvas of the moving messages needs. */

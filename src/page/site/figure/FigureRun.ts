@@ -11,13 +11,17 @@ import { isAtEnd, type LessonState } from '../../../content/lessons/LessonState.
 import { readingSeconds } from '../../../content/lessons/reading.ts';
 import type { SlowSegment } from '../../../content/lessons/slowSegments.ts';
 import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
-import type { TransportState } from '../../../model/protocol/messages.ts';
-import { LESSON_SEED } from '../../store/lesson/lesson.ts';
-import { RemoteRun } from '../../store/link/RemoteRun.ts';
-import { WorkerLink, type EventSink, type WorkerPort } from '../../store/link/WorkerLink.ts';
-import { remoteReader } from '../../views/picture/cards/remoteReader.ts';
-import type { MeshSource } from '../../views/picture/mesh/MeshSource.ts';
-import { subscriptionOf } from './subscriptionOf.ts';
+import { LESSON_SEED, lessonStore } from '../../store/lesson/lesson.ts';
+import type { WorkerPort } from '../../store/link/WorkerLink.ts';
+import type { RequestName, Requests } from '../../../model/protocol/messages.ts';
+import { Workspace, type RunSession } from '../../store/session/session.ts';
+import { hasStopped } from '../../store/run.ts';
+import { newVisitId } from '../../store/visits.ts';
+import { refreshSummary } from '../../store/refreshSummary.ts';
+import { sectionsOf } from './sectionsOf.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
+import { unwrapOrThrow } from '../../../model/formats/InputError.ts';
+import { connectHost } from '../../store/session/connectHost.ts';
 
 /** `asking` waits for the step's button, and `over` is the last step. */
 export type FigureStatus = 'opening' | 'asking' | 'playing' | 'paused' | 'over' | 'failed';
@@ -30,13 +34,15 @@ export interface FigureState {
   readonly lesson: LessonState | null;
   /** The payload of a link to the moment at which the figure last stood still. */
   readonly link: string;
+  /** The run that is shown. While the figure starts again, it is still the earlier one. */
+  readonly session: RunSession;
 }
 
 /** The reader has read a step before pressing its button, so the next step follows quickly. */
 const AFTER_BUTTON_S = 1.2;
 /** The reading time of a lesson step is meant for a slow reader at the back of a room. */
 const READING_SHARE = 0.6;
-const CHANGES_HISTORY: ReadonlySet<string> = new Set(['run.open', 'run.again', 'input.give']);
+
 const SUPERSEDED = {
   ok: false,
   error: { code: 'superseded', text: 'The figure has started again.' },
@@ -44,13 +50,12 @@ const SUPERSEDED = {
 
 export class FigureRun {
   readonly figure: Lesson;
-  readonly link: RemoteRun;
-  readonly source: MeshSource;
+  readonly workspace = new Workspace({ isInteractive: false });
   state: FigureState;
   #player: LessonPlayer | null = null;
-  #transport: TransportState | null = null;
+
   #isInView = true;
-  #historyChanges = 0;
+  readonly #listeners = new Set<() => void>();
   readonly #isStepwise: () => boolean;
 
   /** @param isStepwise whether each step is a still picture that waits for the reader */
@@ -62,31 +67,37 @@ export class FigureRun {
       value: settingOf(figure)?.initial ?? 0,
       lesson: null,
       link: '',
+      session: this.workspace.session,
     };
-    this.link = new RemoteRun((sink) => this.#connect(port, sink));
-    const read = remoteReader(this.link);
-    this.source = {
-      frames: this.link.frames,
-      isInteractive: false,
-      subscribe: this.link.subscribe,
-      capture: (query) => this.link.request('messages.capture', query),
-      historyKey: () => String(this.#historyChanges),
-      read: () => {
-        const { lesson, status } = this.state;
-        if (lesson === null || status === 'opening') return null;
-        return read(lesson.facts.setup, shownAt(figure, lesson.at));
-      },
-      playback: () => {
-        const { playing = false, speed = 1 } = this.#transport ?? {};
-        return { isPlaying: playing, speed, slowSegment: null };
-      },
-    };
+    void connectHost(this.workspace, port);
+    subscribeToSections(this.workspace, sectionsOf(figure));
+    this.workspace.subscribe((run) =>
+      hasStopped(run) ? this.#set({ status: 'failed' }) : this.#notify(),
+    );
+  }
+
+  /** Calls the listener when the figure or its run changes. Returns a function that unsubscribes. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  /** Resolves once a condition holds. The condition is tested now and after each change. */
+  until(holds: () => boolean): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    if (holds()) resolve();
+    return promise.finally(this.subscribe(() => holds() && resolve()));
+  }
+
+  /** @throws InputError if the worker rejects the request or has stopped */
+  async ask<K extends RequestName>(name: K, payload: Requests[K][0]): Promise<Requests[K][1]> {
+    return unwrapOrThrow(await this.workspace.ask(name, payload));
   }
 
   /** The run's facts at the moment that the picture shows. */
   get facts(): RunFacts | null {
     const { lesson, status } = this.state;
-    const { summary } = this.link;
+    const { summary } = this.workspace.session.state;
     return lesson && summary && status !== 'opening' ? { ...lesson.facts, summary } : null;
   }
 
@@ -116,16 +127,7 @@ export class FigureRun {
 
   setInView(isInView: boolean): void {
     this.#isInView = isInView;
-    this.link.notify();
-  }
-
-  #connect(port: WorkerPort, sink: EventSink): WorkerLink {
-    const fail = (): void => this.#set({ status: 'failed' });
-    const onTransport = (transport: TransportState): void => {
-      this.#transport = transport;
-      this.link.notify();
-    };
-    return new WorkerLink(port, { ...sink, 'transport.state': onTransport, crashed: fail }, fail);
+    this.#notify();
   }
 
   /** Plays until the next button or the end. */
@@ -151,29 +153,22 @@ export class FigureRun {
     if (!isCurrent() || lesson?.phase !== 'told' || step?.actions || isAtEnd(lesson)) return false;
     if (!staysPaused(step)) return true;
     await this.#rest(isCurrent, { lesson, status: 'paused' });
-    await this.link.until(() => !isCurrent() || this.state.status === 'playing');
+    await this.until(() => !isCurrent() || this.state.status === 'playing');
     return isCurrent();
   }
 
   /** Applies a change of state once the picture and the link show the run's present moment. */
   async #rest(isCurrent: () => boolean, change: Partial<FigureState>): Promise<void> {
-    const link = await this.link.ask('run.link', null);
-    // The summary that follows this request reflects every earlier request.
-    await this.link.ask('view.subscribe', subscriptionOf(this.figure));
-    const { summary } = this.link;
-    await this.link.until(() => this.link.summary !== summary);
-    if (isCurrent()) this.#set({ ...change, link });
+    const link = await this.ask('run.link', null);
+    const { session } = this.workspace;
+    await refreshSummary(session);
+    if (isCurrent()) this.#set({ ...change, link, session });
   }
 
   #hostOf(isCurrent: () => boolean): LessonHost {
     return {
-      ask: async (name, payload) => {
-        if (!isCurrent()) return SUPERSEDED;
-        const answer = await this.link.request(name, payload);
-        if (CHANGES_HISTORY.has(name)) this.#historyChanges++;
-        return answer;
-      },
-      opened: () => {},
+      ask: async (name, payload) => (isCurrent() ? this.workspace.ask(name, payload) : SUPERSEDED),
+      opened: (run) => this.workspace.open(run, newVisitId()),
       play: (segments) => this.#play(segments, isCurrent),
       changed: (lesson) => {
         if (isCurrent() && this.state.status !== 'opening') this.#set({ lesson });
@@ -182,7 +177,6 @@ export class FigureRun {
   }
 
   async #play(segments: readonly SlowSegment[], isCurrent: () => boolean): Promise<void> {
-    const { link } = this;
     const step = this.#player?.step;
     const endUs = segments.at(-1)?.untilUs ?? 0;
     const isRead = step?.actions !== undefined || staysPaused(step);
@@ -191,24 +185,32 @@ export class FigureRun {
     const canPlay = (): boolean => this.#isInView && this.state.status === 'playing';
     if (this.#isStepwise() && !isRead) await this.#rest(isCurrent, { status: 'paused' });
     for (let nowUs = -1; nowUs < endUs;) {
-      await link.until(() => !isCurrent() || canPlay());
+      await this.until(() => !isCurrent() || canPlay());
       if (!isCurrent()) return;
       if (this.#isStepwise()) {
-        await link.ask('transport.seek', { atUs: endUs });
+        await this.ask('transport.seek', { atUs: endUs });
         return;
       }
       const left = segments.filter(({ untilUs }) => untilUs > nowUs);
       const legs = left.map(({ untilUs, seconds: own }) => ({ untilUs, seconds: own * scale }));
-      await link.ask('transport.glide', { legs, stops: true });
-      await link.until(() => !isCurrent() || !canPlay() || (this.#transport?.nowUs ?? 0) >= endUs);
+      await this.ask('transport.glide', { legs, stops: true });
+      await this.until(
+        () => !isCurrent() || !canPlay() || this.workspace.session.state.transport.nowUs >= endUs,
+      );
       if (!isCurrent()) return;
-      await link.ask('transport.pause', null);
-      ({ nowUs } = await link.ask('run.attach', null));
+      await this.ask('transport.pause', null);
+      ({ nowUs } = await this.ask('run.attach', null));
     }
   }
 
   #set(change: Partial<FigureState>): void {
     this.state = { ...this.state, ...change };
-    this.link.notify();
+    if (change.lesson)
+      lessonStore.set(this.workspace, { stepParts: shownAt(this.figure, change.lesson.at) });
+    this.#notify();
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
   }
 }

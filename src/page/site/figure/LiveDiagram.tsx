@@ -13,7 +13,7 @@ interface LiveDiagramProps {
 
 /** The diagram of a running figure. While the figure starts again, it keeps the last moment. */
 export function LiveDiagram({ run, ...others }: LiveDiagramProps): ReactNode {
-  const latest = useSyncExternalStore(run.link.subscribe, () => run.facts?.summary);
+  const latest = useSyncExternalStore(run.subscribe, () => run.facts?.summary);
   const [summary, keep] = useState(latest);
   if (latest !== undefined && latest !== summary) keep(latest);
   return summary && <FigureDiagram {...others} summary={summary} />;

@@ -23,6 +23,7 @@ import { captionOf, metricText } from './figureText.ts';
 import { LiveDiagram } from './LiveDiagram.tsx';
 import { LiveMesh } from './LiveMesh.tsx';
 import { prepareCards } from './prepareCards.ts';
+import { SessionContext } from '../../store/session/context.ts';
 
 /** Below the first width, a figure has the layout for a phone, up to the second. Both match figure.css. */
 const WIDE_PX = 720;
@@ -58,7 +59,7 @@ export async function startFigure(element: HTMLElement): Promise<void> {
       if (text !== null && text !== number.textContent) number.textContent = text;
     }
   };
-  run.link.subscribe(update);
+  run.subscribe(update);
   update();
 }
 
@@ -84,9 +85,10 @@ interface LiveFigureProps {
 }
 
 function LiveFigure({ run, rooms, reserve }: LiveFigureProps): ReactNode {
-  const { figure, source } = run;
-  const state = useSyncExternalStore(run.link.subscribe, () => run.state);
-  const sampler = useMemo(() => new CardsSampler(source), [source]);
+  const { figure } = run;
+  const state = useSyncExternalStore(run.subscribe, () => run.state);
+  const { session } = state;
+  const sampler = useMemo(() => new CardsSampler(session), [session]);
   const model = useSyncExternalStore(sampler.subscribe, sampler.model);
   const frame = useRef<HTMLDivElement>(null);
   const framePx = useRoom(frame)?.widthPx ?? 0;
@@ -96,23 +98,23 @@ function LiveFigure({ run, rooms, reserve }: LiveFigureProps): ReactNode {
   const isMesh = showsMesh(figure, at);
   const isDiagram = showsDiagram(figure, at);
   return (
-    <>
+    <SessionContext value={session}>
       <KeySlotFrame
         isShown={takesKey(figure)}
         ownerOf={(slot) => model && ownerOfSlot(model, slot)}
       >
         <div ref={frame} className="frame">
-          {isMesh && framePx > 0 && <LiveMesh {...{ source, rooms, size }} />}
+          {isMesh && framePx > 0 && <LiveMesh {...{ rooms, size }} />}
           {isDiagram && framePx > 0 && (
             <LiveDiagram {...{ run, rooms, size }} shown={shownAt(figure, at)} />
           )}
           {!isMesh && !isDiagram && model && framePx > 0 && (
-            <FigurePicture {...{ source, model, rooms, size, widthPx }} />
+            <FigurePicture {...{ model, rooms, size, widthPx }} />
           )}
         </div>
       </KeySlotFrame>
       <Caption text={state.lesson ? captionOf(state.lesson, language) : ''} reserve={reserve} />
       <FigureControls {...{ figure, state, language, root, run }} />
-    </>
+    </SessionContext>
   );
 }

@@ -1,4 +1,4 @@
-import { createStore } from 'zustand/vanilla';
+import { createWorkspaceStore } from '../session/scoped.ts';
 
 /** What the headline says instead of the open run's result, while the editor has another program or a search. */
-export const editorHeadlineStore = createStore<'changed' | 'searching' | null>(() => null);
+export const editorHeadlineStore = createWorkspaceStore<'changed' | 'searching' | null>(() => null);

@@ -1,8 +1,8 @@
 /** Notices a violation that `check` reported earlier in the played run, and no longer reports. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Violation } from '../../../model/protocol/Application.ts';
-import { inputsOfBranch, runStore, useRun } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
+import { useRun, useScopedStore, useSession } from '../session/context.ts';
 
 interface Reported {
   readonly violation: Violation;
@@ -10,36 +10,39 @@ interface Reported {
   readonly history: string;
 }
 
-const reportedStore = createStore<Reported | null>(() => null);
+const reportedStore = createRunStore<Reported | null>(() => null, noteViolations);
 
-/** Identifies the run, its program, and its inputs before a time. Branches with the same past agree. */
-function identifyHistory(untilUs: number): string {
-  const inputs = inputsOfBranch().filter(
+/** Identifies the run's program, and its inputs before a time. Branches with the same past agree. */
+function identifyHistory(session: RunSession, untilUs: number): string {
+  const inputs = session.inputs.filter(
     ({ atUs, input }) => atUs < untilUs || input.type === 'workload.set',
   );
-  return JSON.stringify([runStore.getState().generation, inputs]);
+  return JSON.stringify(inputs);
 }
 
-runStore.subscribe(({ summary }, previous) => {
-  const violation = summary?.application?.violations.find(({ isFinal }) => !isFinal);
-  if (!summary || !violation || summary === previous.summary) return;
-  reportedStore.setState({
-    violation,
-    seenUs: summary.nowUs,
-    history: identifyHistory(summary.nowUs),
+function noteViolations(session: RunSession): void {
+  session.subscribe(({ summary }, previous) => {
+    const violation = summary?.application?.violations.find(({ isFinal }) => !isFinal);
+    if (!summary || !violation || summary === previous.summary) return;
+    reportedStore.set(session, {
+      violation,
+      seenUs: summary.nowUs,
+      history: identifyHistory(session, summary.nowUs),
+    });
   });
-});
+}
 
 export function useWithdrawn(): Violation | undefined {
+  const session = useSession();
   const isOpen = useRun(
     ({ summary }) =>
       summary?.application?.violationCount === 0 && summary.application.verdict !== 'failed',
   );
-  const reported = useStore(reportedStore, (state) => (isOpen ? state : null));
+  const reported = useScopedStore(reportedStore, (state) => (isOpen ? state : null));
   return useRun(({ summary }) =>
     reported &&
     (summary?.nowUs ?? 0) > reported.seenUs &&
-    identifyHistory(reported.seenUs) === reported.history
+    identifyHistory(session, reported.seenUs) === reported.history
       ? reported.violation
       : undefined,
   );

@@ -1,14 +1,14 @@
 /** The violation that the headline, the list of requests and the editor show. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { realTimeSegment, type SlowSegment } from '../../../content/lessons/slowSegments.ts';
 import {
   CALLER,
   type ApplicationSummary,
   type Violation,
 } from '../../../model/protocol/Application.ts';
-import { runStore, useRun } from '../run.ts';
 import { playFrom, useSlowMotion } from '../time/slowMotion.ts';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
+import { useRun, useScopedStore } from '../session/context.ts';
 
 interface ViolationChoice {
   readonly index: number;
@@ -31,14 +31,10 @@ interface ShownViolation {
 /** A replay begins this long before the first request, and ends this long after the last. */
 const MARGIN_US = 1_000_000;
 
-const choiceStore = createStore<ViolationChoice>()(() => ({ index: 0, replay: null }));
-
-runStore.subscribe(({ generation }, previous) => {
-  if (generation !== previous.generation) choiceStore.setState({ index: 0, replay: null });
-});
+const choiceStore = createRunStore<ViolationChoice>(() => ({ index: 0, replay: null }));
 
 export function useViolation(): ShownViolation {
-  const { index: wanted, replay } = useStore(choiceStore);
+  const { index: wanted, replay } = useScopedStore(choiceStore);
   const held = useSlowMotion(({ segments }) =>
     segments[0] === replay?.segment ? replay?.report : undefined,
   );
@@ -54,17 +50,20 @@ export function useViolation(): ShownViolation {
   };
 }
 
-export function chooseViolation(index: number): void {
-  choiceStore.setState({ index });
+export function chooseViolation(session: RunSession, index: number): void {
+  choiceStore.set(session, { index });
 }
 
 /** Skips the wait between the last step of the instances and the final check. */
-export function replayViolation({ fromUs, atUs, isFinal, requests }: Violation): Promise<void> {
+export function replayViolation(
+  session: RunSession,
+  { fromUs, atUs, isFinal, requests }: Violation,
+): Promise<void> {
   const startUs = Math.max(0, fromUs - MARGIN_US);
   const steps = requests.flatMap((one) => (one.number === CALLER.finalCheck ? [] : one.steps));
   const lastUs = isFinal ? Math.max(fromUs, ...steps.map((step) => step.atUs)) : atUs;
   const segment = realTimeSegment(startUs, lastUs + MARGIN_US);
   const skipped = lastUs < atUs ? [{ ...segment, untilUs: atUs + MARGIN_US, seconds: 0 }] : [];
-  choiceStore.setState({ replay: { segment, report: runStore.getState().summary?.application } });
-  return playFrom(startUs, [segment, ...skipped]);
+  choiceStore.set(session, { replay: { segment, report: session.state.summary?.application } });
+  return playFrom(session.workspace, startUs, [segment, ...skipped]);
 }

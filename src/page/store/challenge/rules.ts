@@ -5,8 +5,9 @@ import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import type { WorldInput } from '../../../model/protocol/WorldInput.ts';
 import { challengeOf, lessonStore, useLesson, type OpenLesson } from '../lesson/lesson.ts';
 import { notify } from '../notices.ts';
-import { runStore } from '../run.ts';
-import { isTestShown, useShownTest } from './shownTest.ts';
+import { isTestShown, shownTestStore, useShownTest } from './shownTest.ts';
+import type { Workspace } from '../session/session.ts';
+import { useWorkspace } from '../session/context.ts';
 
 /** The allowed actions, as in a challenge's `allows`. Undefined if every action is allowed. */
 export type Allows = readonly string[] | undefined;
@@ -16,17 +17,18 @@ export type BrokenRule = 'notAllowed' | 'tooEarly' | 'testShown';
 const NOTHING: Allows = [];
 
 /** A design is judged without the learner's faults, so its challenge allows every action. */
-export function allowedNow(): Allows {
-  const challenge = challengeOf(lessonStore.getState());
+export function allowedNow(workspace: Workspace): Allows {
+  const challenge = challengeOf(lessonStore.get(workspace));
   if (challenge === undefined || challenge.level === 'design') return undefined;
-  return isTestShown() ? NOTHING : allowsOf(challenge);
+  return isTestShown(shownTestStore.get(workspace)) ? NOTHING : allowsOf(challenge);
 }
 
 /** The hook version of `allowedNow`. */
 export function useAllows(): Allows {
+  const workspace = useWorkspace();
   useShownTest(isTestShown);
   useLesson(challengeOf);
-  return allowedNow();
+  return allowedNow(workspace);
 }
 
 /** Whether the page may offer a type of input, such as `link.cut`, or a command line. */
@@ -37,27 +39,29 @@ export function offers(allows: Allows, action: string): boolean {
 }
 
 /** Returns why the open challenge forbids one of the inputs now, or null if it allows them all. */
-export function brokenRule(inputs: readonly WorldInput[]): BrokenRule | null {
-  const allows = allowedNow();
+export function brokenRule(workspace: Workspace, inputs: readonly WorldInput[]): BrokenRule | null {
+  const allows = allowedNow(workspace);
   if (allows === undefined) return null;
-  if (isTestShown()) return 'testShown';
+  if (isTestShown(shownTestStore.get(workspace))) return 'testShown';
   if (!inputs.every((input) => isAllowed(allows, input))) return 'notAllowed';
-  const opensAtUs = Math.round((lessonStore.getState().state?.lesson.opensAtS ?? 0) * SECOND_US);
-  return runStore.getState().transport.nowUs < opensAtUs ? 'tooEarly' : null;
+  const opensAtUs = Math.round(
+    (lessonStore.get(workspace).state?.lesson.opensAtS ?? 0) * SECOND_US,
+  );
+  return workspace.session.state.transport.nowUs < opensAtUs ? 'tooEarly' : null;
 }
 
 /** Whether the open challenge forbids one of the inputs now. If so, a notice gives the reason. */
-export function breaksRules(inputs: readonly WorldInput[]): boolean {
-  const rule = brokenRule(inputs);
+export function breaksRules(workspace: Workspace, inputs: readonly WorldInput[]): boolean {
+  const rule = brokenRule(workspace, inputs);
   if (rule !== null) notify(`whyNot_${rule}`);
   return rule !== null;
 }
 
-export function hidesCause(open: OpenLesson = lessonStore.getState()): boolean {
+export function hidesCause(open: OpenLesson): boolean {
   return challengeOf(open)?.level === 'fix';
 }
 
 /** Removes the engine's explanations of current problems, if the learner has to find them. */
-export function withoutHiddenCauses(summary: RunSummary): RunSummary {
-  return hidesCause() ? { ...summary, causes: [], exposed: [] } : summary;
+export function withoutHiddenCauses(workspace: Workspace, summary: RunSummary): RunSummary {
+  return hidesCause(lessonStore.get(workspace)) ? { ...summary, causes: [], exposed: [] } : summary;
 }

@@ -1,6 +1,6 @@
 /** The state of the test of a solution that the page shows. `playTest.ts` plays it. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+import { createWorkspaceStore } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 export interface ShownTest {
   /**
@@ -16,12 +16,12 @@ export interface ShownTest {
 
 export const NO_TEST: ShownTest = { phase: 'none', decided: [], goal: null };
 
-export const testStore = createStore<ShownTest>()(() => NO_TEST);
+export const shownTestStore = createWorkspaceStore<ShownTest>(() => NO_TEST);
 
 export function useShownTest<T>(select: (test: ShownTest) => T): T {
-  return useStore(testStore, select);
+  return useScopedStore(shownTestStore, select);
 }
 
-export function isTestShown({ phase }: ShownTest = testStore.getState()): boolean {
+export function isTestShown({ phase }: ShownTest): boolean {
   return phase !== 'none';
 }

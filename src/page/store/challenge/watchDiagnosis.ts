@@ -5,26 +5,26 @@
  */
 import { CHALLENGES } from '../../../content/lessons/courses.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { isReplacingRun } from '../link/link.ts';
-import { runStore } from '../run.ts';
 import { recordDiagnosisSeen, wouldRevealDiagnosis } from './challengeRecords.ts';
+import type { RunSession } from '../session/session.ts';
+import { perWorkspace } from '../session/scoped.ts';
 
-/** The `generation` of the last run that was found open without a lesson. */
-let inspected = -1;
-
-function inspectRun(): void {
-  const { setup, generation } = runStore.getState();
-  const open = lessonStore.getState();
-  if (isLessonOpen(open)) inspected = -1;
-  if (isLessonOpen(open) || isReplacingRun() || generation === inspected) return;
-  inspected = generation;
-  const lesson = [open.left?.state.lesson, ...CHALLENGES].find(
-    (one) => one !== undefined && setup?.scenario === `lesson-${one.name}`,
-  );
-  if (lesson !== undefined && wouldRevealDiagnosis(lesson)) recordDiagnosisSeen(lesson);
-}
-
-inspectRun();
-runStore.subscribe(inspectRun);
-// The code that closes a lesson may request another run in its next statement.
-lessonStore.subscribe(() => queueMicrotask(inspectRun));
+export const watchDiagnosis = perWorkspace((workspace): void => {
+  /** The last run that was found open without a lesson. */
+  let inspected: RunSession | null = null;
+  const inspectRun = (): void => {
+    const { session } = workspace;
+    const open = lessonStore.get(workspace);
+    if (isLessonOpen(open)) inspected = null;
+    if (isLessonOpen(open) || workspace.isReplacingRun || session === inspected) return;
+    inspected = session;
+    const lesson = [open.left?.state.lesson, ...CHALLENGES].find(
+      (one) => one !== undefined && session.state.setup?.scenario === `lesson-${one.name}`,
+    );
+    if (lesson !== undefined && wouldRevealDiagnosis(lesson)) recordDiagnosisSeen(lesson);
+  };
+  inspectRun();
+  workspace.subscribe(inspectRun);
+  // The code that closes a lesson may request another run in its next statement.
+  lessonStore.subscribe(workspace, () => queueMicrotask(inspectRun));
+});

@@ -1,40 +1,43 @@
-/** One of two compared runs, in a worker of its own. */
-import { createStore } from 'zustand/vanilla';
-import { readFacts, type NodeFacts } from '../../../analysis/runs/headline/readFacts.ts';
+/** Repeats one of two compared runs, in a workspace and a worker of its own. */
 import type { RunHost } from '../../../analysis/runs/trial/Repeater.ts';
-import { assert } from '../../../model/base/assert.ts';
+import type { RequestName, Requests, RunOpened } from '../../../model/protocol/messages.ts';
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
-import { newBackgroundLink } from '../link/backgroundHost.ts';
-import { RemoteRun } from '../link/RemoteRun.ts';
-import { shareUnchanged } from '../shareUnchanged.ts';
+import { traceStore, type TraceList } from '../trace.ts';
+import { Workspace } from '../session/session.ts';
+import { assert } from '../../../model/base/assert.ts';
+import { newBackgroundPort } from '../link/backgroundHost.ts';
+import { newVisitId } from '../visits.ts';
+import { refreshSummary } from '../refreshSummary.ts';
+import { unwrapOrThrow } from '../../../model/formats/InputError.ts';
+import { connectHost } from '../session/connectHost.ts';
 
-export interface SideMoment {
-  readonly summary: RunSummary;
-  readonly nodes: readonly NodeFacts[];
-}
+export class SideHost implements RunHost {
+  readonly workspace = new Workspace({ isInteractive: false });
 
-export class SideHost extends RemoteRun implements RunHost {
-  /** The run's state at the playhead. */
-  readonly moment = createStore<SideMoment | null>()(() => null);
+  constructor(port = newBackgroundPort()) {
+    if (port !== null) void connectHost(this.workspace, port);
+  }
 
-  constructor() {
-    super((sink) => newBackgroundLink(() => {}, sink));
-    this.subscribe(() => this.#readMoment());
+  get trace(): TraceList {
+    return traceStore.get(this.workspace.session).list;
+  }
+
+  async ask<K extends RequestName>(name: K, payload: Requests[K][0]): Promise<Requests[K][1]> {
+    const value = unwrapOrThrow(await this.workspace.ask(name, payload));
+    if (name === 'run.open') this.workspace.open(value as RunOpened, newVisitId());
+    return value;
   }
 
   /** Resolves when the worker has reported its state at this time. */
   async show(atUs: number): Promise<RunSummary> {
     await this.ask('transport.seek', { atUs });
-    await this.until(() => this.summary?.nowUs === atUs);
-    assert(this.summary !== null, 'the worker has reported its state');
-    return this.summary;
+    const { session } = this.workspace;
+    await refreshSummary(session);
+    assert(session.state.summary !== null, 'the worker has reported its state');
+    return session.state.summary;
   }
 
-  #readMoment(): void {
-    const { summary } = this;
-    if (summary === null) return;
-    const fields = this.frames.latest?.nodes ?? new Float64Array();
-    const nodes = summary.nodes.map(({ index }) => readFacts(fields, index));
-    this.moment.setState((previous) => shareUnchanged(previous, { summary, nodes }), true);
+  close(): void {
+    this.workspace.dispose();
   }
 }

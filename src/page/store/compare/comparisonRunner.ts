@@ -7,8 +7,6 @@
  * alternative does not change the baseline.
  */
 import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { applySetupChange, type SetupChange } from '../../../analysis/runs/compare/SetupChange.ts';
 import type { CountedSetup } from '../../../model/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../model/formats/setup/expandSetup.ts';
@@ -18,11 +16,12 @@ import type { FailoverPhases } from '../../../model/protocol/failover/Failover.t
 import type { SyncVerdict } from '../../../model/protocol/replication/StreamView.ts';
 import type { NodeIndex, TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { openRun } from '../actions.ts';
-import { askHost } from '../link/link.ts';
 import { oneAtATime } from '../oneAtATime.ts';
-import { inputsOfBranch, runStore, useRun } from '../run.ts';
 import { outageDuringUs, outcomeOf } from '../../../analysis/runs/outcome.ts';
 import { adaptInputs } from '../../../analysis/runs/compare/adaptInputs.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore, perWorkspace } from '../session/scoped.ts';
+import { useRun, useScopedStore, useWorkspace } from '../session/context.ts';
 
 export interface ComparedOutcome {
   readonly acked: number;
@@ -54,11 +53,11 @@ export interface Comparison {
   /** The compared runs, starting with the baseline. */
   readonly tried: readonly ComparedRun[];
   /**
-   * The IDs of the open run (`generation`) and of its current history branch, while the open run is
+   * The IDs of the open run (`visitId`) and of its current history branch, while the open run is
    * one of the compared runs. They are used to detect that the user has switched to another run or
    * branch.
    */
-  readonly generation: number;
+  readonly visitId: string;
   readonly branch: number;
 }
 
@@ -68,34 +67,37 @@ export interface Comparison {
  */
 const OBSERVED_US = 20_000_000;
 
-export const comparisonStore = createStore<{ readonly comparison: Comparison | null }>()(() => ({
-  comparison: null,
-}));
+export const comparisonStore = createWorkspaceStore<{ readonly comparison: Comparison | null }>(
+  () => ({
+    comparison: null,
+  }),
+);
 
 /**
  * Returns the comparison that includes the open run as baseline or alternative, or null if there is
  * none.
  */
 export function useComparison(): Comparison | null {
-  const comparison = useStore(comparisonStore, (state) => state.comparison);
-  const isOfRun = useRun(() => isOfOpenRun(comparison));
+  const workspace = useWorkspace();
+  const comparison = useScopedStore(comparisonStore, (state) => state.comparison);
+  const isOfRun = useRun(() => isOfOpenRun(workspace, comparison));
   return isOfRun ? comparison : null;
 }
 
 /** Whether the comparison still applies: the same run is open, and it has no new inputs. */
-function isOfOpenRun(comparison: Comparison | null): boolean {
-  const { generation, transport } = runStore.getState();
+function isOfOpenRun(workspace: Workspace, comparison: Comparison | null): boolean {
+  const { visitId, transport } = workspace.session.state;
   return (
-    comparison?.generation === generation &&
+    comparison?.visitId === visitId &&
     comparison.branch === transport.branch &&
-    comparison.inputs.length === inputsOfBranch().length
+    comparison.inputs.length === workspace.session.inputs.length
   );
 }
 
 /** Simulates an alternative with all of these changes applied to the baseline. */
-export function compareWith(change: SetupChange): void {
-  const { setup } = ensureComparison()?.tried[0] ?? {};
-  if (setup !== undefined) void simulateAndRecord(applySetupChange(setup, change));
+export function compareWith(workspace: Workspace, change: SetupChange): void {
+  const { setup } = ensureComparison(workspace)?.tried[0] ?? {};
+  if (setup !== undefined) void simulateAndRecord(workspace, applySetupChange(setup, change));
 }
 
 /**
@@ -103,19 +105,27 @@ export function compareWith(change: SetupChange): void {
  *
  * @returns false if the setup was rejected
  */
-export async function runAgain(wanted: RunSetup | CountedSetup): Promise<boolean> {
+export async function runAgain(
+  workspace: Workspace,
+  wanted: RunSetup | CountedSetup,
+): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
-  const comparison = ensureComparison();
-  if (comparison === null || !(await reopen(comparison, setup))) return false;
-  void simulateAndRecord(setup);
+  const comparison = ensureComparison(workspace);
+  if (comparison === null || !(await reopen(workspace, comparison, setup))) return false;
+  void simulateAndRecord(workspace, setup);
   return true;
 }
 
 /** Opens the baseline or an alternative at the time at which the baseline was captured. */
-export async function reopen(comparison: Comparison, setup: RunSetup): Promise<boolean> {
-  if (!(await openRun(setup, inputsFor(comparison, setup), comparison.atUs))) return false;
-  const { generation } = runStore.getState();
-  update((previous) => ({ ...previous, generation, branch: 0 }));
+export async function reopen(
+  workspace: Workspace,
+  comparison: Comparison,
+  setup: RunSetup,
+): Promise<boolean> {
+  if (!(await openRun(workspace, setup, inputsFor(comparison, setup), comparison.atUs)))
+    return false;
+  const { visitId } = workspace.session.state;
+  update(workspace, (previous) => ({ ...previous, visitId, branch: 0 }));
   return true;
 }
 
@@ -127,38 +137,43 @@ function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly Tim
  * Returns the current comparison. The open run becomes the new baseline if it is not part of the
  * comparison or has new inputs.
  */
-function ensureComparison(): Comparison | null {
-  const { setup, transport, generation } = runStore.getState();
-  const { comparison } = comparisonStore.getState();
-  if (isOfOpenRun(comparison) || setup === null) return comparison;
-  const inputs = inputsOfBranch();
+function ensureComparison(workspace: Workspace): Comparison | null {
+  const { setup, transport, visitId } = workspace.session.state;
+  const { comparison } = comparisonStore.get(workspace);
+  if (isOfOpenRun(workspace, comparison) || setup === null) return comparison;
+  const inputs = workspace.session.inputs;
   const atUs = transport.nowUs;
   const untilUs = Math.max(atUs, (inputs.at(-1)?.atUs ?? 0) + OBSERVED_US);
-  const next = { inputs, atUs, untilUs, tried: [], generation, branch: transport.branch };
-  comparisonStore.setState({ comparison: next });
-  void simulateAndRecord(setup);
-  return comparisonStore.getState().comparison;
+  const next = { inputs, atUs, untilUs, tried: [], visitId, branch: transport.branch };
+  comparisonStore.set(workspace, { comparison: next });
+  void simulateAndRecord(workspace, setup);
+  return comparisonStore.get(workspace).comparison;
 }
 
-function update(change: (comparison: Comparison) => Comparison): void {
-  const { comparison } = comparisonStore.getState();
-  if (comparison !== null) comparisonStore.setState({ comparison: change(comparison) });
+function update(workspace: Workspace, change: (comparison: Comparison) => Comparison): void {
+  const { comparison } = comparisonStore.get(workspace);
+  if (comparison !== null) comparisonStore.set(workspace, { comparison: change(comparison) });
 }
 
 /** Alternatives are simulated one at a time, while the open run continues. */
-const inTurn = oneAtATime();
+const inTurnOf = perWorkspace(() => oneAtATime());
 
-async function simulateAndRecord(setup: RunSetup): Promise<void> {
-  const { comparison } = comparisonStore.getState();
+async function simulateAndRecord(workspace: Workspace, setup: RunSetup): Promise<void> {
+  const { comparison } = comparisonStore.get(workspace);
   if (comparison === null || comparison.tried.some((one) => isSameSetup(one.setup, setup))) return;
   const { untilUs } = comparison;
   const inputs = inputsFor(comparison, setup);
-  update(({ tried, ...rest }) => ({ ...rest, tried: [...tried, { setup, outcome: null }] }));
-  const answer = await inTurn(() => askHost('run.try', { setup, inputs, untilUs }));
+  update(workspace, ({ tried, ...rest }) => ({
+    ...rest,
+    tried: [...tried, { setup, outcome: null }],
+  }));
+  const answer = await inTurnOf(workspace)(() =>
+    workspace.ask('run.try', { setup, inputs, untilUs }),
+  );
   // Discard the result if the run got new inputs in the meantime.
-  if (comparisonStore.getState().comparison?.inputs !== comparison.inputs) return;
+  if (comparisonStore.get(workspace).comparison?.inputs !== comparison.inputs) return;
   const outcome = answer.ok ? comparedOutcome(answer.value) : 'failed';
-  update(({ tried, ...rest }) => ({
+  update(workspace, ({ tried, ...rest }) => ({
     ...rest,
     tried: tried.map((one) => (one.setup === setup ? { setup, outcome } : one)),
   }));

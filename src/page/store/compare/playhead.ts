@@ -7,6 +7,8 @@ import { onTick } from '../link/frameLoop.ts';
 import { requestRedraw } from '../link/redraw.ts';
 import { compareStore } from './compare.ts';
 import type { SimulatedRun } from './showPair.ts';
+import type { Workspace } from '../session/session.ts';
+import { pageClockStore } from '../time/rendering.ts';
 
 /** The range of the playhead, relative to the first fault. */
 interface Range {
@@ -16,8 +18,6 @@ interface Range {
 
 /** The most wall-clock time that one step covers, so that playback does not jump after a stall. */
 const STEP_MS_MAX = 200;
-
-compareStore.subscribe(requestRedraw);
 
 export function clampOffset(offsetUs: number, { fromUs, toUs }: Range): number {
   return Math.round(Math.max(fromUs, Math.min(toUs, offsetUs)));
@@ -33,6 +33,7 @@ export function togglePairPlaying(): void {
 
 /** Keeps both runs at the playhead. Returns a function that stops doing so. */
 export function drivePlayhead(
+  workspace: Workspace,
   runs: Both<SimulatedRun>,
   range: Range,
   onFailure: (reason: unknown) => void,
@@ -40,7 +41,16 @@ export function drivePlayhead(
   let lastMs = Infinity;
   let shownUs = NaN;
   let isSeeking = false;
-  return onTick((timeMs) => {
+  const showSpeed = (): void => {
+    const { isPlaying, speed: chosen } = compareStore.getState();
+    const speed = isPlaying ? chosen : 0;
+    for (const { workspace: side } of runs.map(({ host }) => host))
+      if (pageClockStore.get(side)?.speed !== speed) pageClockStore.set(side, { speed });
+    requestRedraw();
+  };
+  showSpeed();
+  const stopShowing = compareStore.subscribe(showSpeed);
+  const stopMoving = onTick(workspace, (timeMs) => {
     if (isSeeking) return;
     advance(Math.max(0, Math.min(STEP_MS_MAX, timeMs - lastMs)), range);
     lastMs = timeMs;
@@ -52,6 +62,10 @@ export function drivePlayhead(
     );
     Promise.all(seeks).then(() => (isSeeking = false), onFailure);
   });
+  return () => {
+    stopShowing();
+    stopMoving();
+  };
 }
 
 /** Playback stops at the end of the range, and restarts from the beginning if it is resumed there. */

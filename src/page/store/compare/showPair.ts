@@ -5,12 +5,13 @@ import { Repeater, repeatPair } from '../../../analysis/runs/trial/Repeater.ts';
 import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts';
 import type { Both, RunPair } from '../../../model/protocol/RunPair.ts';
 import type { SideHost } from './SideHost.ts';
+import { subscribeToSections } from '../link/subscriptions.ts';
 
 export interface SimulatedRun extends RepeatedRun {
   readonly host: SideHost;
 }
 
-const SECTIONS = { beliefs: true, packets: true, slots: false, seenBy: -1 };
+const SECTIONS = { beliefs: true, packets: true };
 
 /** @throws InputError */
 export async function showPair(
@@ -27,7 +28,7 @@ async function show(run: RepeatedRun, host: SideHost): Promise<SimulatedRun> {
   const { summary } = run;
   // The cards follow the shard that had the worst outcome.
   const writesOf = summary.unsafeGroups[0]?.node ?? failoversOf(summary)[0]?.master ?? 0;
-  await host.ask('view.subscribe', { ...SECTIONS, writesOf });
+  subscribeToSections(host.workspace, { ...SECTIONS, writesOf });
   // The worker sends the trace before the summary of the same time.
   await host.show(summary.nowUs);
   return { ...run, host };

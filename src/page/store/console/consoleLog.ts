@@ -2,16 +2,16 @@
  * The console's output and command history. The page has one console, which is connected to the
  * selected node.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { CONSOLE_ENTRIES_MAX } from '../../../model/protocol/limits.ts';
 import type { ConsoleReply } from '../../../model/protocol/messages.ts';
 import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import type { ServerHint } from '../../../model/protocol/servers/ServerHint.ts';
 import { countEntries, revealTerminal } from '../terminal/terminals.ts';
-import { runStore } from '../run.ts';
 import { NEW_SESSION, sessionAfterEntry, type ConsoleSessionView } from './consoleSession.ts';
 import { promptOf } from './promptOf.ts';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 export interface ConsoleEntry {
   readonly id: number;
@@ -49,7 +49,7 @@ export interface ConsoleLogState {
   readonly underWay: PendingCommand;
   /** The pasted commands that wait behind the pending one, and have not been echoed. */
   readonly unread: readonly string[];
-  readonly session: ConsoleSessionView;
+  readonly connection: ConsoleSessionView;
 }
 
 /**
@@ -65,33 +65,34 @@ const HISTORY_MAX = 200;
  */
 const OUTPUT_CHARS = 10_000;
 
-export const consoleStore = createStore<ConsoleLogState>()(() => ({
+export const consoleStore = createRunStore<ConsoleLogState>((_session, previous) => ({
   entries: [],
-  history: [],
-  isFollowing: true,
+  history: previous?.history ?? [],
+  isFollowing: previous?.isFollowing ?? true,
   node: 0,
   redirectedFrom: [],
   underWay: 'nothing',
   unread: [],
-  session: NEW_SESSION,
+  connection: NEW_SESSION,
 }));
 
 export function useConsole<T>(select: (state: ConsoleLogState) => T): T {
-  return useStore(consoleStore, select);
+  return useScopedStore(consoleStore, select);
 }
 
 export function appendEntry(
+  session: RunSession,
   kind: ConsoleEntry['kind'],
   text: string,
   prompt = '',
   hint?: ServerHint,
 ): void {
-  const { entries, session } = consoleStore.getState();
+  const { entries, connection } = consoleStore.get(session);
   const id = (entries[entries.length - 1]?.id ?? 0) + 1;
-  const after = countEntries(1);
-  if (kind === 'prompt') revealTerminal(1);
-  consoleStore.setState({
-    session: sessionAfterEntry(session, { kind, prompt, text }),
+  const after = countEntries(session, 1);
+  if (kind === 'prompt') revealTerminal(session, 1);
+  consoleStore.set(session, {
+    connection: sessionAfterEntry(connection, { kind, prompt, text }),
     entries: [
       ...entries.slice(1 - CONSOLE_ENTRIES_MAX),
       { id, kind, prompt, text, ...(hint && { hint }), ...(after > 0 && { after }) },
@@ -100,15 +101,15 @@ export function appendEntry(
 }
 
 /** After a rewind has shortened the shell's log, keeps the console's entries above its next line. */
-export function keepEntriesAbove(): void {
-  const after = countEntries(1);
-  consoleStore.setState(({ entries }) => ({
+export function keepEntriesAbove(session: RunSession): void {
+  const after = countEntries(session, 1);
+  consoleStore.set(session, ({ entries }) => ({
     entries: entries.map((entry) => ((entry.after ?? 0) > after ? { ...entry, after } : entry)),
   }));
 }
 
-export function rememberLine(line: string): void {
-  consoleStore.setState(({ history }) => ({ history: withLine(history, line) }));
+export function rememberLine(session: RunSession, line: string): void {
+  consoleStore.set(session, ({ history }) => ({ history: withLine(history, line) }));
 }
 
 export function withLine(history: readonly string[], line: string): readonly string[] {
@@ -121,46 +122,47 @@ export function withLine(history: readonly string[], line: string): readonly str
  * Handles a console reply from the simulation worker. Following a redirect changes the connected
  * node, as in redis-cli.
  */
-export function applyConsoleReply(reply: ConsoleReply): void {
-  printReply(reply);
+export function applyConsoleReply(session: RunSession, reply: ConsoleReply): void {
+  printReply(session, reply);
   // Output from a background job does not affect the pending foreground command.
   if (reply.console !== 0) return;
-  const { isFollowing, node, redirectedFrom, underWay, unread } = consoleStore.getState();
+  const { isFollowing, node, redirectedFrom, underWay, unread } = consoleStore.get(session);
   if (isFollowing && reply.node >= 0 && reply.node !== node)
-    consoleStore.setState({
+    consoleStore.set(session, {
       node: reply.node,
       redirectedFrom: [...redirectedFrom, node],
     });
   if (underWay === 'nothing' || !isLast(reply, underWay)) return;
-  if (unread.length > 0) echoUnread(1);
-  else consoleStore.setState({ underWay: 'nothing' });
+  if (unread.length > 0) echoUnread(session, 1);
+  else consoleStore.set(session, { underWay: 'nothing' });
 }
 
-export function echoUnread(count = Infinity): void {
-  const { unread } = consoleStore.getState();
-  consoleStore.setState({ unread: unread.slice(count) });
-  for (const line of unread.slice(0, count)) appendEntry('prompt', line, presentPrompt());
+export function echoUnread(session: RunSession, count = Infinity): void {
+  const { unread } = consoleStore.get(session);
+  consoleStore.set(session, { unread: unread.slice(count) });
+  for (const line of unread.slice(0, count))
+    appendEntry(session, 'prompt', line, presentPrompt(session));
 }
 
-export function presentPrompt(): string {
-  return promptOf(runStore.getState().summary?.nodes[consoleStore.getState().node]);
+export function presentPrompt(session: RunSession): string {
+  return promptOf(session.state.summary?.nodes[consoleStore.get(session).node]);
 }
 
-export function printReply({ kind, text, hint }: ConsoleReply): void {
-  if (kind === 'output') appendOutput(text);
-  else if (kind !== 'ended') appendEntry(kind, text, '', hint);
+export function printReply(session: RunSession, { kind, text, hint }: ConsoleReply): void {
+  if (kind === 'output') appendOutput(session, text);
+  else if (kind !== 'ended') appendEntry(session, kind, text, '', hint);
 }
 
 /**
  * Appends a chunk of a redis-cli job's output to the previous chunk, which may have ended in the
  * middle of a line.
  */
-function appendOutput(text: string): void {
-  const { entries } = consoleStore.getState();
+function appendOutput(session: RunSession, text: string): void {
+  const { entries } = consoleStore.get(session);
   const last = entries.at(-1);
   const isLong = last !== undefined && last.text.length > OUTPUT_CHARS && last.text.endsWith('\n');
-  if (last?.kind !== 'output' || isLong) return appendEntry('output', text);
-  consoleStore.setState({
+  if (last?.kind !== 'output' || isLong) return appendEntry(session, 'output', text);
+  consoleStore.set(session, {
     entries: [...entries.slice(0, -1), { ...last, text: last.text + text }],
   });
 }
@@ -174,32 +176,18 @@ function isLast({ kind }: ConsoleReply, underWay: PendingCommand): boolean {
   return underWay === 'messages' ? kind === 'error' || kind === 'connection' : kind !== 'redirect';
 }
 
-export function setPendingCommand(underWay: PendingCommand): void {
-  consoleStore.setState({ underWay });
+export function setPendingCommand(session: RunSession, underWay: PendingCommand): void {
+  consoleStore.set(session, { underWay });
 }
 
-export function clearConsole(): void {
-  consoleStore.setState({ entries: [] });
+export function clearConsole(session: RunSession): void {
+  consoleStore.set(session, { entries: [] });
 }
 
-/**
- * Resets the console for a new run: no output, no pending command, and connected to the first node.
- */
-export function resetConsole(): void {
-  consoleStore.setState({
-    entries: [],
-    underWay: 'nothing',
-    unread: [],
-    node: 0,
-    redirectedFrom: [],
-    session: NEW_SESSION,
-  });
+export function setConsoleNode(session: RunSession, node: NodeIndex): void {
+  consoleStore.set(session, { node });
 }
 
-export function setConsoleNode(node: NodeIndex): void {
-  consoleStore.setState({ node });
-}
-
-export function setFollowing(isFollowing: boolean): void {
-  consoleStore.setState({ isFollowing });
+export function setFollowing(session: RunSession, isFollowing: boolean): void {
+  consoleStore.set(session, { isFollowing });
 }

@@ -10,7 +10,6 @@ import {
 import type { ConsoleCommand } from '../../../model/protocol/WorldInput.ts';
 import { giveTogether } from '../actions.ts';
 import { brokenRule } from '../challenge/rules.ts';
-import { runStore } from '../run.ts';
 import { offersShell } from '../terminal/offersShell.ts';
 import { requestInputFocus } from '../terminal/inputFocus.ts';
 import { typeText } from '../terminal/terminalActions.ts';
@@ -26,6 +25,7 @@ import {
 } from './consoleLog.ts';
 import { interruptConsole } from './interruptConsole.ts';
 import { isTooLong, LISTENING, submitConsoleLine, type LineRefusal } from './submitConsoleLine.ts';
+import type { RunSession } from '../session/session.ts';
 
 export const PASTED_LINES_MAX = 1_000;
 
@@ -34,14 +34,16 @@ const NO_PROMPT = { label: '', address: null, database: null, isInMulti: false }
 export const OWN_WORD = /^(?:clear|help|\?|connect|exit|quit|\d+)$/;
 
 export async function submitConsoleText(
+  session: RunSession,
   text: string,
 ): Promise<LineRefusal | PromptRefusal | 'tooManyLines' | null> {
   if (isTooLong(text)) return 'tooLong';
-  const exit = offersShell() ? /^(?:\S+> *| *)(?:exit|quit) *(?:\n|$)/im.exec(text) : null;
+  const exit = offersShell(session) ? /^(?:\S+> *| *)(?:exit|quit) *(?:\n|$)/im.exec(text) : null;
   const lines = splitPaste(text.slice(0, exit?.index));
   if (lines.length > PASTED_LINES_MAX) return 'tooManyLines';
-  const refusal = lines.length === 0 ? null : await submitPaste(lines);
-  if (refusal === null && exit !== null) exitToShell(text.slice(exit.index + exit[0].length));
+  const refusal = lines.length === 0 ? null : await submitPaste(session, lines);
+  if (refusal === null && exit !== null)
+    exitToShell(session, text.slice(exit.index + exit[0].length));
   return refusal;
 }
 
@@ -63,32 +65,44 @@ function readPrompt(line: string): RedisPrompt | null {
 }
 
 async function submitPaste(
+  session: RunSession,
   prompts: readonly RedisPrompt[],
 ): Promise<LineRefusal | PromptRefusal | null> {
-  const { node, session } = consoleStore.getState();
-  const nodes = runStore.getState().summary?.nodes ?? [];
-  const here = presentPrompt();
-  const { refusal, unknown } = checkPastedPrompts(prompts, nodes, node, sessionAt(session, here));
+  const { node, connection } = consoleStore.get(session);
+  const nodes = session.state.summary?.nodes ?? [];
+  const here = presentPrompt(session);
+  const { refusal, unknown } = checkPastedPrompts(
+    prompts,
+    nodes,
+    node,
+    sessionAt(connection, here),
+  );
   if (refusal !== null) return refusal;
-  if (unknown !== '') appendEntry('unknownPrompt', unknown, here);
-  return submitLines(prompts.map(({ command }) => command));
+  if (unknown !== '') appendEntry(session, 'unknownPrompt', unknown, here);
+  return submitLines(
+    session,
+    prompts.map(({ command }) => command),
+  );
 }
 
-async function submitLines(lines: readonly string[]): Promise<LineRefusal | null> {
+async function submitLines(
+  session: RunSession,
+  lines: readonly string[],
+): Promise<LineRefusal | null> {
   for (let at = 0; at < lines.length;) {
-    const batch = takeBatch(lines.slice(at));
+    const batch = takeBatch(session, lines.slice(at));
     const taken = lines.slice(at, (at += Math.max(1, batch.length)));
     const refusal = await (batch.length > 1
-      ? sendBatch(taken, batch)
-      : submitConsoleLine(taken.join(), presentPrompt()));
+      ? sendBatch(session, taken, batch)
+      : submitConsoleLine(session, taken.join(), presentPrompt(session)));
     if (refusal !== null) return refusal;
   }
   return null;
 }
 
 /** Returns the leading commands that get one reply each. A paused run answers reads one by one instead. */
-function takeBatch(lines: readonly string[]): readonly ConsoleCommand[] {
-  const { node, isFollowing: follow, underWay } = consoleStore.getState();
+function takeBatch(session: RunSession, lines: readonly string[]): readonly ConsoleCommand[] {
+  const { node, isFollowing: follow, underWay } = consoleStore.get(session);
   const batch: ConsoleCommand[] = [];
   for (const line of underWay === 'program' ? [] : lines) {
     const argv = splitWords(toBytes(line));
@@ -97,29 +111,30 @@ function takeBatch(lines: readonly string[]): readonly ConsoleCommand[] {
       break;
     batch.push({ type: 'console.command', console: 0, node, argv, follow });
   }
-  return !runStore.getState().transport.playing && batch.every(isInspection) ? [] : batch;
+  return !session.state.transport.playing && batch.every(isInspection) ? [] : batch;
 }
 
 /** Sends commands as one action. Each line is echoed when the previous one has been answered. */
 async function sendBatch(
+  session: RunSession,
   lines: readonly string[],
   batch: readonly ConsoleCommand[],
 ): Promise<LineRefusal | null> {
-  const rule = brokenRule(batch);
+  const rule = brokenRule(session.workspace, batch);
   if (rule !== null) return rule;
-  lines.forEach(rememberLine);
-  const { unread, underWay } = consoleStore.getState();
-  consoleStore.setState({ unread: [...unread, ...lines], underWay: 'answer' });
-  if (underWay !== 'answer') echoUnread(1);
-  if (!(await giveTogether(batch))) consoleStore.setState({ unread, underWay });
+  lines.forEach((line) => rememberLine(session, line));
+  const { unread, underWay } = consoleStore.get(session);
+  consoleStore.set(session, { unread: [...unread, ...lines], underWay: 'answer' });
+  if (underWay !== 'answer') echoUnread(session, 1);
+  if (!(await giveTogether(session, batch))) consoleStore.set(session, { unread, underWay });
   return null;
 }
 
-function exitToShell(rest: string): void {
-  if (consoleStore.getState().underWay === 'messages') interruptConsole();
-  consoleStore.setState(({ unread }) => ({ unread: [...unread, 'exit'] }));
-  echoUnread();
-  terminalStore.setState({ isAtConsole: false });
+function exitToShell(session: RunSession, rest: string): void {
+  if (consoleStore.get(session).underWay === 'messages') interruptConsole(session);
+  consoleStore.set(session, ({ unread }) => ({ unread: [...unread, 'exit'] }));
+  echoUnread(session);
+  terminalStore.set(session, { isAtConsole: false });
   requestInputFocus();
-  if (rest.trim() !== '') void typeText(1, rest);
+  if (rest.trim() !== '') void typeText(session, 1, rest);
 }

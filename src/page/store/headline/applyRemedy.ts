@@ -5,30 +5,30 @@
  */
 import type { RemedyResult } from '../../../model/protocol/Diagnosis.ts';
 import type { WorldInput } from '../../../model/protocol/WorldInput.ts';
-import { runStore } from '../run.ts';
 import { giveTogether } from '../actions.ts';
 import { typeAt } from '../console/submitConsoleLine.ts';
 import { quoteArgument } from '../../../model/base/splitWords.ts';
+import type { RunSession } from '../session/session.ts';
 
-export async function applyRemedy({
-  inputs,
-  secondStep,
-}: Pick<RemedyResult, 'inputs' | 'secondStep'>): Promise<void> {
-  await applyStep(inputs);
-  if (secondStep !== undefined && (await hasPlayedFor(secondStep.afterUs)))
-    await applyStep(secondStep.inputs);
+export async function applyRemedy(
+  session: RunSession,
+  { inputs, secondStep }: Pick<RemedyResult, 'inputs' | 'secondStep'>,
+): Promise<void> {
+  await applyStep(session, inputs);
+  if (secondStep !== undefined && (await hasPlayedFor(session, secondStep.afterUs)))
+    await applyStep(session, secondStep.inputs);
 }
 
 /**
  * Resolves to true once the run has advanced by `forUs`, and to false if the user first rewinds it,
  * switches to another branch or opens another run.
  */
-function hasPlayedFor(forUs: number): Promise<boolean> {
-  const start = runStore.getState();
+function hasPlayedFor(session: RunSession, forUs: number): Promise<boolean> {
+  const start = session.state;
   return new Promise((resolve) => {
-    const stop = runStore.subscribe(({ generation, transport }, previous) => {
+    const stop = session.subscribe(({ isClosed, transport }, previous) => {
       const isLeft =
-        generation !== start.generation ||
+        isClosed ||
         transport.branch !== start.transport.branch ||
         transport.nowUs < previous.transport.nowUs;
       if (!isLeft && transport.nowUs < start.transport.nowUs + forUs) return;
@@ -38,10 +38,10 @@ function hasPlayedFor(forUs: number): Promise<boolean> {
   });
 }
 
-async function applyStep(inputs: readonly WorldInput[]): Promise<void> {
+async function applyStep(session: RunSession, inputs: readonly WorldInput[]): Promise<void> {
   const others = inputs.filter(({ type }) => type !== 'console.command');
-  if (others.length > 0) await giveTogether(others);
+  if (others.length > 0) await giveTogether(session, others);
   for (const input of inputs)
     if (input.type === 'console.command')
-      await typeAt(input.node, input.argv.map(quoteArgument).join(' '));
+      await typeAt(session, input.node, input.argv.map(quoteArgument).join(' '));
 }

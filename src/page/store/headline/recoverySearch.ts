@@ -1,5 +1,5 @@
 /** Coordinates the headline's buttons that can lose data with the diagnosis for which they wait. */
-import { createStore } from 'zustand/vanilla';
+import { createRunStore } from '../session/scoped.ts';
 
 interface RecoverySearch {
   /** Whether the headline holds back a button. The diagnosis then runs as soon as it can. */
@@ -8,7 +8,7 @@ interface RecoverySearch {
   readonly hasFailed: boolean;
 }
 
-export const recoverySearchStore = createStore<RecoverySearch>()(() => ({
+export const recoverySearchStore = createRunStore<RecoverySearch>(() => ({
   isAwaited: false,
   hasFailed: false,
 }));

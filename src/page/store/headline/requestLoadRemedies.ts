@@ -1,6 +1,6 @@
 import type { LoadRemedy } from '../../../model/protocol/LoadRemedy.ts';
 import { askInBackground } from '../link/backgroundHost.ts';
-import { askHost } from '../link/link.ts';
+import type { RunSession } from '../session/session.ts';
 
 /**
  * Tests the remedies for the workload's present problem. The background worker does that where it can,
@@ -9,11 +9,14 @@ import { askHost } from '../link/link.ts';
  * @returns null if the tests were aborted, or gave no result
  */
 export async function requestLoadRemedies(
+  session: RunSession,
   signal: AbortSignal,
 ): Promise<readonly LoadRemedy[] | null> {
-  const plan = await askHost('load.plan', null);
+  const plan = await session.ask('load.plan', null);
   if (!plan.ok || plan.value === null) return null;
-  for (const ask of plan.value.needsOpenRun ? [askHost] : [askInBackground, askHost]) {
+  const inBackground: RunSession['ask'] = (...request) =>
+    askInBackground(session.workspace, ...request);
+  for (const ask of plan.value.needsOpenRun ? [session.ask] : [inBackground, session.ask]) {
     if (signal.aborted) break;
     const cancel = (): void => void ask('load.remedies', null);
     signal.addEventListener('abort', cancel);

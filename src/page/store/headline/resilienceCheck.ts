@@ -3,7 +3,8 @@ import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { canRunWhatIfs, requestWhatIfs } from '../link/requestWhatIfs.ts';
 import { notify } from '../notices.ts';
-import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+import { historyKeyOf, type RunState } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
 
 /**
  * Starts the check automatically for deployments that may have a hidden single point of failure, and
@@ -11,22 +12,24 @@ import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts
  *
  * @returns a function that stops watching
  */
-export function watchResilience(): () => void {
-  let checkedAt = -1;
+export function watchResilience(session: RunSession): () => void {
+  let isConsidered = false;
   const onRunChange = (run: RunState, previous: RunState): void => {
     if (run.resilience !== null && historyKeyOf(run) !== historyKeyOf(previous))
-      runStore.setState({ resilience: null });
-    if (run.generation === checkedAt || run.setup === null || run.branches.length === 0) return;
-    checkedAt = run.generation;
+      session.setState({ resilience: null });
+    if (isConsidered || run.setup === null || run.branches.length === 0) return;
+    isConsidered = true;
     const isFree =
-      !run.isLive && !isLessonOpen(lessonStore.getState()) && inputsOfBranch().length === 0;
+      !run.isLive &&
+      !isLessonOpen(lessonStore.get(session.workspace)) &&
+      session.inputs.length === 0;
     // A large built-in scenario has its own introduction, which a warning would replace.
-    const isWanted = canRunWhatIfs() || run.setup.scenario === 'custom';
+    const isWanted = canRunWhatIfs(session) || run.setup.scenario === 'custom';
     if (isFree && isWanted && mayHaveSinglePointOfFailure(run.setup))
-      void requestResilienceReport();
+      void requestResilienceReport(session);
   };
-  onRunChange(runStore.getState(), runStore.getState());
-  return runStore.subscribe(onRunChange);
+  onRunChange(session.state, session.state);
+  return session.subscribe(onRunChange);
 }
 
 /**
@@ -48,14 +51,14 @@ function mayHaveSinglePointOfFailure({ processes, network }: RunSetup): boolean 
  * Simulates the failure of each node, machine and site in copies of the open run. The result is
  * valid until the next action.
  */
-async function requestResilienceReport(): Promise<void> {
-  const historyKey = historyKeyOf(runStore.getState());
-  const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === historyKey;
-  runStore.setState({ resilience: 'asked' });
-  const answer = await requestWhatIfs('resilience', (report) => {
-    if (isCurrent()) runStore.setState({ resilience: report });
+async function requestResilienceReport(session: RunSession): Promise<void> {
+  const historyKey = historyKeyOf(session.state);
+  const isCurrent = (): boolean => historyKeyOf(session.state) === historyKey;
+  session.setState({ resilience: 'asked' });
+  const answer = await requestWhatIfs(session, 'resilience', (report) => {
+    if (isCurrent()) session.setState({ resilience: report });
   });
   if (answer.ok || answer.error.code === 'replaced' || !isCurrent()) return;
-  runStore.setState({ resilience: null });
+  session.setState({ resilience: null });
   notify('problem', 'bad', { text: answer.error.text }, answer.error.text);
 }

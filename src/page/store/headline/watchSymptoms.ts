@@ -12,11 +12,13 @@ import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
 import { factsOfNow } from '../nodeFacts.ts';
-import { historyKeyOf, inputsOfBranch, isInSlowMotion, runStore, type RunState } from '../run.ts';
+import { historyKeyOf, isInSlowMotion, type RunState } from '../run.ts';
 import { isRemoved } from '../../../model/protocol/deployment.ts';
 import { isAboutLoad } from '../../../analysis/runs/headline/isAboutLoad.ts';
 import { guidedStore } from '../you/guided.ts';
 import { recoverySearchStore } from './recoverySearch.ts';
+import type { RunSession } from '../session/session.ts';
+import { perRun } from '../session/scoped.ts';
 
 /**
  * Time to wait after a user action before diagnosing, so that the action's effect is visible to
@@ -65,108 +67,120 @@ interface DiagnosisRequest extends Asked {
   isRunning: boolean;
 }
 
-let asked: DiagnosisRequest | null = null;
-/** The start of the current uninterrupted period of symptoms, or null if there are none. */
-let symptomPeriod: Asked | null = null;
+const watchOf = perRun(() => ({
+  asked: null as DiagnosisRequest | null,
+  /** The start of the current uninterrupted period of symptoms, or null if there are none. */
+  symptomPeriod: null as Asked | null,
+}));
 
 /** @returns a function that stops watching */
-export function watchSymptoms(): () => void {
+export function watchSymptoms(session: RunSession): () => void {
   // The page loads this module late, and a paused run sends no further updates.
-  consider(runStore.getState());
+  consider(session, session.state);
   const stops = [
-    runStore.subscribe((run, previous) => {
-      if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
+    session.subscribe((run, previous) => {
+      if (run.summary !== previous.summary || run.transport !== previous.transport)
+        consider(session, run);
     }),
-    guidedStore.subscribe(() => consider(runStore.getState())),
-    recoverySearchStore.subscribe(({ isAwaited }, previous) => {
-      if (isAwaited && !previous.isAwaited) consider(runStore.getState());
+    guidedStore.subscribe(session, () => consider(session, session.state)),
+    recoverySearchStore.subscribe(session, ({ isAwaited }, previous) => {
+      if (isAwaited && !previous.isAwaited) consider(session, session.state);
     }),
   ];
   return () => stops.forEach((stop) => stop());
 }
 
-function consider(run: RunState): void {
+function consider(session: RunSession, run: RunState): void {
+  const watch = watchOf(session);
   const { summary, setup, diagnosis, transport } = run;
   const historyKey = historyKeyOf(run);
   const { nowUs } = transport;
-  if (asked?.historyKey !== historyKey || nowUs < asked.atUs) {
-    asked = null;
-    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+  if (watch.asked?.historyKey !== historyKey || nowUs < watch.asked.atUs) {
+    watch.asked = null;
+    if (diagnosis !== null) session.setState({ diagnosis: null });
   }
-  if (asked !== null && !isDue(asked, run) && !hasNewLiveCause(run)) return;
-  if (summary === null || setup === null || isLessonOpen(lessonStore.getState())) return;
+  if (watch.asked !== null && !isDue(session, watch.asked, run) && !hasNewLiveCause(session, run))
+    return;
+  if (summary === null || setup === null || isLessonOpen(lessonStore.get(session.workspace)))
+    return;
   // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
   // while the page shows an earlier time.
   if (run.isLive && !transport.playing) return;
   // The headline offers no remedy during slow motion, and the animation needs the CPU.
   if (isInSlowMotion(run)) return;
   // In the first minute and the loss replay, only the Heal button has a prediction.
-  const { lesson, replay } = guidedStore.getState();
+  const { lesson, replay } = guidedStore.get(session);
   if (replay !== null || (lesson !== null && lesson.step.moves[0]?.kind !== 'heal')) return;
   const signs = symptomsKeyOf(summary);
-  const { isAwaited } = recoverySearchStore.getState();
-  if (!isAwaited && asked?.signs === signs && hasNoFindings(diagnosis)) return;
-  const inputs = inputsOfBranch();
+  const { isAwaited } = recoverySearchStore.get(session);
+  if (!isAwaited && watch.asked?.signs === signs && hasNoFindings(diagnosis)) return;
+  const inputs = session.inputs;
   const lastUs = inputs.at(-1)?.atUs ?? 0;
   // Wait until all inputs scheduled by a script or link have taken effect, so that the diagnosis
   // does not reveal them in advance.
   // In a paused run, the last action never settles, and a button that waits for that would never appear.
   const settledUs = lastUs + (isAwaited && !transport.playing ? 0 : SETTLED_US);
   if (settledUs > nowUs || transport.seeking) return;
-  if (isAwaited) return request(historyKey, nowUs, summary);
-  if (!hasSymptoms(summary)) {
-    symptomPeriod = null;
-    if (diagnosis !== null) runStore.setState({ diagnosis: null });
+  if (isAwaited) return request(session, historyKey, nowUs, summary);
+  if (!hasSymptoms(session, summary)) {
+    watch.symptomPeriod = null;
+    if (diagnosis !== null) session.setState({ diagnosis: null });
     return;
   }
   // Require the symptoms to persist, because a newly opened run has not served any requests yet.
-  if (symptomPeriod?.historyKey !== historyKey || symptomPeriod.atUs > nowUs)
-    symptomPeriod = { historyKey, atUs: nowUs };
-  const isCertain = !transport.playing && hasActiveFault(summary);
-  if (isCertain || nowUs - symptomPeriod.atUs >= LASTING_US) request(historyKey, nowUs, summary);
+  if (watch.symptomPeriod?.historyKey !== historyKey || watch.symptomPeriod.atUs > nowUs)
+    watch.symptomPeriod = { historyKey, atUs: nowUs };
+  const isCertain = !transport.playing && hasActiveFault(session, summary);
+  if (isCertain || nowUs - watch.symptomPeriod.atUs >= LASTING_US)
+    request(session, historyKey, nowUs, summary);
 }
 
 /** Whether to replace a request for the same history. A new request cancels a running one. */
-function isDue(last: DiagnosisRequest, { summary, transport }: RunState): boolean {
+function isDue(
+  session: RunSession,
+  last: DiagnosisRequest,
+  { summary, transport }: RunState,
+): boolean {
   const ageUs = transport.nowUs - last.atUs;
   if (ageUs === 0 || summary === null) return false;
   if (!transport.playing || (!last.isRunning && ageUs >= AGAIN_US)) return true;
   if (ageUs < CHANGED_US || (last.isRunning && last.cancelled >= CANCELLED_MAX)) return false;
-  return last.situationKey !== situationKeyOf({ summary, nodes: factsOfNow() });
+  return last.situationKey !== situationKeyOf({ summary, nodes: factsOfNow(session) });
 }
 
-function request(historyKey: string, atUs: number, summary: RunSummary): void {
+function request(session: RunSession, historyKey: string, atUs: number, summary: RunSummary): void {
+  const watch = watchOf(session);
   const own: DiagnosisRequest = {
     historyKey,
     atUs,
     signs: symptomsKeyOf(summary),
-    causes: new Set([...(asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]),
-    cancelled: asked?.isRunning === true ? asked.cancelled + 1 : 0,
-    situationKey: situationKeyOf({ summary, nodes: factsOfNow() }),
-    isRunning: canRunWhatIfs(),
+    causes: new Set([...(watch.asked?.causes ?? []), ...summary.causes.map(({ id }) => id)]),
+    cancelled: watch.asked?.isRunning === true ? watch.asked.cancelled + 1 : 0,
+    situationKey: situationKeyOf({ summary, nodes: factsOfNow(session) }),
+    isRunning: canRunWhatIfs(session),
   };
-  asked = own;
+  watch.asked = own;
   if (!own.isRunning) return;
   const onDiagnosis = (known: Diagnosis): void => {
     // Show partial diagnosis results as they arrive, unless the diagnosis on screen is about the
     // same symptom and is already more complete.
-    const previous = runStore.getState().diagnosis;
+    const previous = session.state.diagnosis;
     const isWorse =
       previous !== null &&
       previous.symptom?.kind === known.symptom?.kind &&
       !known.isComplete &&
       (previous.isComplete || previous.toTry > known.toTry);
-    if (asked !== own || isWorse) return;
+    if (watch.asked !== own || isWorse) return;
     own.situationKey = known.situationKey;
     if (known.isComplete) own.isRunning = false;
-    runStore.setState({ diagnosis: known });
+    session.setState({ diagnosis: known });
     // The run may have moved on meanwhile, and a paused run sends no further updates.
-    if (known.isComplete) consider(runStore.getState());
+    if (known.isComplete) consider(session, session.state);
   };
-  recoverySearchStore.setState({ hasFailed: false });
-  void requestWhatIfs('diagnosis', onDiagnosis).then(({ ok }) => {
+  recoverySearchStore.set(session, { hasFailed: false });
+  void requestWhatIfs(session, 'diagnosis', onDiagnosis).then(({ ok }) => {
     own.isRunning = false;
-    if (!ok && asked === own) recoverySearchStore.setState({ hasFailed: true });
+    if (!ok && watch.asked === own) recoverySearchStore.set(session, { hasFailed: true });
   });
 }
 
@@ -174,8 +188,11 @@ function request(historyKey: string, atUs: number, summary: RunSummary): void {
  * Whether a bridge server's simulation has a problem that no diagnosis has covered yet. A real
  * client can cause one, for example with CONFIG SET, without any user action on the page.
  */
-function hasNewLiveCause({ isLive, summary }: RunState): boolean {
-  return isLive && (summary?.causes.some(({ id }) => asked?.causes.has(id) !== true) ?? false);
+function hasNewLiveCause(session: RunSession, { isLive, summary }: RunState): boolean {
+  return (
+    isLive &&
+    (summary?.causes.some(({ id }) => watchOf(session).asked?.causes.has(id) !== true) ?? false)
+  );
 }
 
 /**
@@ -196,17 +213,17 @@ function hasNoFindings(diagnosis: Diagnosis | null): boolean {
 /**
  * A cheap check for possible symptoms. The diagnosis determines whether there is a real problem.
  */
-function hasSymptoms(summary: RunSummary): boolean {
+function hasSymptoms(session: RunSession, summary: RunSummary): boolean {
   const { clients, causes, ledger, nowUs } = summary;
   const failovers = failoversOf(summary);
   const handovers = handoversOf(summary);
   const { errorsPerSecond, okPerSecond, shardOk } = clients;
   if (summary.deployment.stage !== 'inService') return false;
-  if (hasOnlyLoadSymptoms(summary)) return false;
+  if (hasOnlyLoadSymptoms(session, summary)) return false;
   return (
     ongoingOutage(summary.availability) !== null ||
     hasUnsafeState(summary) ||
-    hasActiveFault(summary) ||
+    hasActiveFault(session, summary) ||
     (clients.clients > 0 && okPerSecond === 0) ||
     errorsPerSecond > okPerSecond * ERRORS_MAX ||
     shardOk.includes(0) ||
@@ -218,17 +235,18 @@ function hasSymptoms(summary: RunSummary): boolean {
 }
 
 /** The workload's problems have their own remedies, whose tests do not replay the run. */
-function hasOnlyLoadSymptoms(summary: RunSummary): boolean {
+function hasOnlyLoadSymptoms(session: RunSession, summary: RunSummary): boolean {
   const { causes, clients, ledger } = summary;
-  if (!isAboutLoad(summary) || hasUnsafeState(summary) || hasActiveFault(summary)) return false;
+  if (!isAboutLoad(summary) || hasUnsafeState(summary) || hasActiveFault(session, summary))
+    return false;
   return ledger.lost === 0 && causes.every(({ id }) => id === 'outOfMemory' && clients.clients > 0);
 }
 
 /** The diagnosis predicts the effect of undoing a fault, even if the fault has no symptom. */
-function hasActiveFault({ nodeFaults, faults, nodes }: RunSummary): boolean {
+function hasActiveFault(session: RunSession, { nodeFaults, faults, nodes }: RunSummary): boolean {
   return (
     nodeFaults.length + faults.length > 0 ||
-    factsOfNow().some(({ state }, node) => isOut(state) && !isRemoved(nodes[node]))
+    factsOfNow(session).some(({ state }, node) => isOut(state) && !isRemoved(nodes[node]))
   );
 }
 

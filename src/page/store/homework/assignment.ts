@@ -17,12 +17,12 @@ import { isSolvedMark, type Mark } from '../../../content/lessons/marks.ts';
 import { firstUnplayed } from '../../../content/lessons/moves.ts';
 import { openDialog, setDialogLink } from '../layout.ts';
 import { lessonRecord } from '../lesson/lessonRecords.ts';
-import { runStore } from '../run.ts';
 import { readWorkText, work } from '../work/work.ts';
 import { findCarried, keepCarried } from './carriedLessons.ts';
 import { ownAssignmentLink, setOwnAssignmentLink } from './ownAssignment.ts';
 import { markedWorkOn, type Exercise, type ResultScope } from './ownWork.ts';
 import { studentName } from './student.ts';
+import type { Workspace } from '../session/session.ts';
 
 export interface AssignedExercise extends Exercise {
   readonly status: 'notStarted' | 'started' | Mark;
@@ -46,10 +46,10 @@ export async function showAssignment(assignment: Assignment): Promise<void> {
 }
 
 /** @returns false if the link is corrupt or from a later version; the error is stored for display */
-export async function openAssignmentLink(link: string): Promise<boolean> {
+export async function openAssignmentLink(workspace: Workspace, link: string): Promise<boolean> {
   const read = await readCarryingLink(link);
   if (!read.ok) {
-    runStore.setState({ linkError: read.error });
+    workspace.session.setState({ linkError: read.error });
     return false;
   }
   for (const lesson of read.value.lessons) keepCarried(lesson);

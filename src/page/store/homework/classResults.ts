@@ -27,6 +27,7 @@ import { oneAtATime } from '../oneAtATime.ts';
 import { tabStorage } from '../tabStorage.ts';
 import { findCarried } from './carriedLessons.ts';
 import { Replayer } from './Replayer.ts';
+import type { Workspace } from '../session/session.ts';
 
 interface ClassResults {
   readonly submissions: readonly Submission[];
@@ -147,12 +148,15 @@ export function clearClassTable(): void {
 }
 
 /** Opens a student's run, or the experiment that tests a student's design. */
-export async function openWork({ work, lesson, replay }: WorkCell): Promise<void> {
+export async function openWork(
+  workspace: Workspace,
+  { work, lesson, replay }: WorkCell,
+): Promise<void> {
   const solution = 'solution' in work ? work.solution : null;
   if (lesson?.challenge?.level === 'design' && solution !== null && 'options' in solution)
-    return openQuestion(designQuestion(lesson, lesson.challenge, solution));
+    return openQuestion(workspace, designQuestion(lesson, lesson.challenge, solution));
   const run = replay?.run ?? null;
-  if (run !== null && (await openRun(run.setup, run.inputs, run.atUs))) openDialog(null);
+  if (run !== null && (await openRun(workspace, run.setup, run.inputs, run.atUs))) openDialog(null);
 }
 
 function update(change: Partial<ClassResults>): void {

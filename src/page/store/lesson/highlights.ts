@@ -1,23 +1,26 @@
 /** The nodes and links that the picture emphasizes. The lesson player and the lesson editor set them. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Highlight } from '../../../model/formats/lessons/Lesson.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
-export const highlightsStore = createStore<{ readonly list: readonly Highlight[] }>()(() => ({
-  list: [],
-}));
+export const highlightsStore = createWorkspaceStore<{ readonly list: readonly Highlight[] }>(
+  () => ({
+    list: [],
+  }),
+);
 
-export function setHighlights(list: readonly Highlight[]): void {
-  if (JSON.stringify(list) !== JSON.stringify(highlightsStore.getState().list))
-    highlightsStore.setState({ list });
+export function setHighlights(workspace: Workspace, list: readonly Highlight[]): void {
+  if (JSON.stringify(list) !== JSON.stringify(highlightsStore.get(workspace).list))
+    highlightsStore.set(workspace, { list });
 }
 
 export function useIsHighlighted(name: string): boolean {
-  return useStore(highlightsStore, ({ list }) => list.includes(name));
+  return useScopedStore(highlightsStore, ({ list }) => list.includes(name));
 }
 
 export function useHighlights(): readonly Highlight[] {
-  return useStore(highlightsStore, ({ list }) => list);
+  return useScopedStore(highlightsStore, ({ list }) => list);
 }
 
 /** Returns the ends of the highlighted links whose nodes both exist. */

@@ -2,14 +2,15 @@
  * The store for the open lesson, if any. The code that plays lessons is loaded later; see
  * `playLesson.ts`.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import { shownAt, type ShownParts } from '../../../model/formats/lessons/stepParts.ts';
 import type { SuspendedLesson } from '../../../content/lessons/LessonRun.ts';
 import type { LessonState } from '../../../content/lessons/LessonState.ts';
 import type { WorldInput } from '../../../model/protocol/WorldInput.ts';
 import type { Challenge } from '../../../model/formats/lessons/Challenge.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 /** A fixed seed, so that all learners who take the same actions see the same numbers. */
 export const LESSON_SEED = 42;
@@ -53,11 +54,11 @@ export interface OpenLesson {
   readonly isFromLearn: boolean;
   /** The demo or class plan that is being presented. Without one, *Next* follows the path. */
   readonly sequence: readonly Lesson[] | null;
-  /** The parts of the step that the lesson editor shows, while no lesson is played. */
-  readonly editedParts: ShownParts | null;
+  /** The parts of the step that the lesson editor or a figure shows, while no lesson is played. */
+  readonly stepParts: ShownParts | null;
 }
 
-export const lessonStore = createStore<OpenLesson>()(() => ({
+export const lessonStore = createWorkspaceStore<OpenLesson>(() => ({
   state: null,
   left: null,
   isUserSupplied: false,
@@ -69,11 +70,11 @@ export const lessonStore = createStore<OpenLesson>()(() => ({
   isDark: false,
   isFromLearn: false,
   sequence: null,
-  editedParts: null,
+  stepParts: null,
 }));
 
 export function useLesson<T>(select: (lesson: OpenLesson) => T): T {
-  return useStore(lessonStore, select);
+  return useScopedStore(lessonStore, select);
 }
 
 export function isLessonOpen({ state, isComing }: OpenLesson): boolean {
@@ -86,9 +87,7 @@ export function challengeOf({ state, coming, isComing }: OpenLesson): Challenge 
 }
 
 /** With `workbench`, the ordinary page keeps the workbench open, which shows an exercise's steps. */
-export function layoutOf(
-  open: OpenLesson = lessonStore.getState(),
-): 'ordinary' | 'lesson' | 'challenge' | 'workbench' {
+export function layoutOf(open: OpenLesson): 'ordinary' | 'lesson' | 'challenge' | 'workbench' {
   const challenge = challengeOf(open);
   if (challenge === undefined) return isLessonOpen(open) ? 'lesson' : 'ordinary';
   return challenge.level === 'lab' ? 'workbench' : 'challenge';
@@ -99,8 +98,8 @@ export function hasLessonLayout(open: OpenLesson): boolean {
 }
 
 /** Returns the parts that the picture shows, or null for all of them, as during an experiment. */
-export function shownParts({ state, own, editedParts }: OpenLesson): ShownParts | null {
-  if (state === null) return editedParts;
+export function shownParts({ state, own, stepParts }: OpenLesson): ShownParts | null {
+  if (state === null) return stepParts;
   if (own === 'aside' || state.lesson.challenge !== undefined) return null;
   return shownAt(state.lesson, state.at);
 }
@@ -113,8 +112,8 @@ export function stepSubject({ state }: OpenLesson): number {
 /**
  * Records an action that the user took manually. The lesson's own actions are not recorded here.
  */
-export function recordUserAction(input: WorldInput): void {
-  const { state } = lessonStore.getState();
+export function recordUserAction(workspace: Workspace, input: WorldInput): void {
+  const { state } = lessonStore.get(workspace);
   if (state === null || state.lesson.challenge !== undefined) return;
-  lessonStore.setState(({ actions }) => ({ actions: [...actions, input] }));
+  lessonStore.set(workspace, ({ actions }) => ({ actions: [...actions, input] }));
 }

@@ -8,6 +8,7 @@ import { LESSON_SEED, lessonStore } from './lesson.ts';
 import type { LessonAddress } from './lessonAddress.ts';
 import { lessonRecord } from './lessonRecords.ts';
 import { playLesson, returnToLesson } from './playLesson.ts';
+import type { Workspace } from '../session/session.ts';
 
 export function hasLesson(name: string): boolean {
   return EXERCISES.some((one) => one.name === name);
@@ -18,24 +19,26 @@ export function hasLesson(name: string): boolean {
  * @returns whether the lesson is now shown: it exists, and nothing else was opened in the meantime
  */
 export async function openAddress(
+  workspace: Workspace,
   { name, step, seed }: LessonAddress,
   isReturn = false,
 ): Promise<boolean> {
   const lesson = EXERCISES.find((one) => one.name === name);
   if (lesson === undefined) return false;
-  const { left } = lessonStore.getState();
+  const { left } = lessonStore.get(workspace);
   const isLeft =
     left?.state.lesson === lesson && numberOfStep(left.state.lesson, left.state.at) === step;
   if (isLeft && seed !== 'each' && left.state.seed === (seed ?? LESSON_SEED))
-    return returnToLesson();
+    return returnToLesson(workspace);
   const chosen = seed === 'each' ? randomSeed() : (seed ?? LESSON_SEED);
   return isReturn
-    ? returnToStep(lesson, step, chosen)
-    : playLesson(lesson, indexOfStep(lesson, step), chosen);
+    ? returnToStep(workspace, lesson, step, chosen)
+    : playLesson(workspace, lesson, indexOfStep(lesson, step), chosen);
 }
 
 /** Opens a lesson at the step of an address, and restores what the learner had entered there. */
 export async function returnToStep(
+  workspace: Workspace,
   lesson: Lesson,
   step: number,
   seed = LESSON_SEED,
@@ -43,7 +46,7 @@ export async function returnToStep(
   const record = lessonRecord({ lesson, seed });
   // Joined steps share an address, so the record tells which of them was shown.
   const at = numberOfStep(lesson, record.at) === step ? record.at : indexOfStep(lesson, step);
-  const isShown = await playLesson(lesson, at, seed);
-  if (isShown && record.at === at) await enterAgain(record.entered);
+  const isShown = await playLesson(workspace, lesson, at, seed);
+  if (isShown && record.at === at) await enterAgain(workspace, record.entered);
   return isShown;
 }

@@ -2,13 +2,14 @@
  * The runs started by a lesson's "Other seeds" button. They are kept until the lesson moves to
  * another step.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { SuspendedLesson } from '../../../content/lessons/LessonRun.ts';
 import { playOtherSeeds, type OtherRun } from '../../../content/lessons/otherSeeds.ts';
 import type { RequestError } from '../../../model/protocol/messages.ts';
 import { WorkerPool } from '../manyRuns/WorkerPool.ts';
 import { lessonStore } from './lesson.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore, perWorkspace } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 export interface OtherRuns {
   /** The finished runs, or null until the user requests them. */
@@ -27,43 +28,51 @@ const HOSTS_MAX = 3;
  */
 const SHARED_NODES_MAX = 300;
 
-const otherRunsStore = createStore<OtherRuns>()(() => ({ runs: null, error: null }));
-let pools: readonly WorkerPool[] = [];
+const otherRunsStore = createWorkspaceStore<OtherRuns>(
+  () => ({ runs: null, error: null }),
+  discardOnStep,
+);
+const workersOf = perWorkspace(() => ({ pools: [] as readonly WorkerPool[] }));
 
 export function useOtherRuns(): OtherRuns {
-  return useStore(otherRunsStore);
+  return useScopedStore(otherRunsStore);
 }
 
 /** Starts the runs with other seeds, at most once per step. */
-export async function playOtherRuns(way: SuspendedLesson): Promise<void> {
-  if (otherRunsStore.getState().runs !== null) return;
+export async function playOtherRuns(workspace: Workspace, way: SuspendedLesson): Promise<void> {
+  const workers = workersOf(workspace);
+  if (otherRunsStore.get(workspace).runs !== null) return;
   const hostsMax = way.state.facts.setup.processes.length > SHARED_NODES_MAX ? 1 : HOSTS_MAX;
   // Use a separate `WorkerPool` for each worker. A pool that receives one request at a time starts
   // only one worker, so all requests for one lesson run reach the same simulation.
   const count = Math.min(hostsMax, new WorkerPool().count);
-  const own = (pools = Array.from({ length: count }, () => new WorkerPool()));
-  otherRunsStore.setState({ runs: [] });
+  const own = (workers.pools = Array.from({ length: count }, () => new WorkerPool()));
+  otherRunsStore.set(workspace, { runs: [] });
   const error = await playOtherSeeds(
     way,
     own.map((pool) => pool.ask.bind(pool)),
-    (run) => otherRunsStore.setState(({ runs }) => ({ runs: runs && [...runs, run] })),
+    (run) => otherRunsStore.set(workspace, ({ runs }) => ({ runs: runs && [...runs, run] })),
   );
-  if (pools !== own) return;
-  closePools();
-  otherRunsStore.setState({ error });
+  if (workers.pools !== own) return;
+  closePools(workspace);
+  otherRunsStore.set(workspace, { error });
 }
 
-function closePools(): void {
-  for (const pool of pools) pool.close();
-  pools = [];
+function closePools(workspace: Workspace): void {
+  const workers = workersOf(workspace);
+  for (const pool of workers.pools) pool.close();
+  workers.pools = [];
 }
 
-lessonStore.subscribe(({ state }, { state: previous }) => {
-  const isSame =
-    state?.lesson === previous?.lesson &&
-    state?.at === previous?.at &&
-    state?.seed === previous?.seed;
-  if (isSame) return;
-  closePools();
-  otherRunsStore.setState({ runs: null, error: null });
-});
+function discardOnStep(workspace: Workspace): void {
+  workspace.onDispose(() => closePools(workspace));
+  lessonStore.subscribe(workspace, ({ state }, { state: previous }) => {
+    const isSame =
+      state?.lesson === previous?.lesson &&
+      state?.at === previous?.at &&
+      state?.seed === previous?.seed;
+    if (isSame) return;
+    closePools(workspace);
+    otherRunsStore.set(workspace, { runs: null, error: null });
+  });
+}

@@ -6,14 +6,15 @@ import { lessonContents } from '../../../model/formats/lessons/recordedBranches.
 import { writeLesson } from '../../../model/formats/lessons/writeLesson.ts';
 import { streamCodec } from '../../../model/formats/runs/streamCodec.ts';
 import { lessonStore } from './lesson.ts';
+import type { Workspace } from '../session/session.ts';
 
-export function describeOwnLesson(lesson: Lesson): void {
-  if (lessonStore.getState().supplied?.lesson === lesson) return;
+export function describeOwnLesson(workspace: Workspace, lesson: Lesson): void {
+  if (lessonStore.get(workspace).supplied?.lesson === lesson) return;
   const text = writeLesson(lesson, 0);
   const supplied = { lesson, text, link: null, hasSecret: containsSecret(lessonContents(lesson)) };
-  lessonStore.setState({ supplied });
+  lessonStore.set(workspace, { supplied });
   void encodeLessonLink(lesson, streamCodec).then((link) => {
-    if (lessonStore.getState().supplied === supplied)
-      lessonStore.setState({ supplied: { ...supplied, link: link.ok ? link.value : '' } });
+    if (lessonStore.get(workspace).supplied === supplied)
+      lessonStore.set(workspace, { supplied: { ...supplied, link: link.ok ? link.value : '' } });
   });
 }

@@ -4,36 +4,40 @@ import type { RunOpened, RequestError } from '../../../model/protocol/messages.t
 import type { WorldInput } from '../../../model/protocol/WorldInput.ts';
 import { applyOpenedRun } from '../actions.ts';
 import { showCommand } from '../console/showCommand.ts';
-import { askHost } from '../link/link.ts';
 import { notify } from '../notices.ts';
-import { selectNode } from '../selection.ts';
 import { playSegments } from '../time/playSegments.ts';
+import type { Workspace } from '../session/session.ts';
+import { perWorkspace } from '../session/scoped.ts';
 
 /**
  * Whether the lesson itself is currently opening a run, in which case that run must not close the
  * lesson.
  */
-let isOpening = false;
+const takingOf = perWorkspace(() => ({ isOpening: false }));
 
-export function isOpeningRun(): boolean {
-  return isOpening;
+export function isOpeningRun(workspace: Workspace): boolean {
+  return takingOf(workspace).isOpening;
 }
 
 const LEFT: RequestError = { code: 'lessonLeft', text: 'The lesson was closed.' };
 
-export function hostOf(isOver: () => boolean, changed: LessonHost['changed']): LessonHost {
+export function hostOf(
+  workspace: Workspace,
+  isOver: () => boolean,
+  changed: LessonHost['changed'],
+): LessonHost {
   return {
     ask: async (name, payload) => {
       if (isOver()) return { ok: false, error: LEFT };
-      if (name === 'input.give') showTyped(payload as WorldInput);
-      const answer = await askHost(name, payload);
+      if (name === 'input.give') showTyped(workspace, payload as WorldInput);
+      const answer = await workspace.ask(name, payload);
       if (name === 'run.open' && !answer.ok && answer.error.code !== 'crashed')
         notify('lessonBad', 'bad', { why: answer.error.text });
       return answer;
     },
-    opened: takeRun,
+    opened: (run) => takeRun(workspace, run),
     play: async (beats) => {
-      if (!isOver()) await playSegments(beats);
+      if (!isOver()) await playSegments(workspace, beats);
     },
     changed: (state) => {
       if (!isOver()) changed(state);
@@ -42,14 +46,13 @@ export function hostOf(isOver: () => boolean, changed: LessonHost['changed']): L
 }
 
 /** Shows a run that the open lesson has requested, without closing the lesson. */
-export function takeRun(run: RunOpened): void {
-  isOpening = true;
-  applyOpenedRun(run);
-  isOpening = false;
-  // Start with no selection, so that no node is emphasised before something happens to it.
-  selectNode(null);
+export function takeRun(workspace: Workspace, run: RunOpened): void {
+  const taking = takingOf(workspace);
+  taking.isOpening = true;
+  applyOpenedRun(workspace, run);
+  taking.isOpening = false;
 }
 
-export function showTyped(input: WorldInput): void {
-  if (input.type === 'console.command') showCommand(input.node, input.argv);
+export function showTyped(workspace: Workspace, input: WorldInput): void {
+  if (input.type === 'console.command') showCommand(workspace.session, input.node, input.argv);
 }

@@ -1,6 +1,6 @@
 /** The first screen loads only this part of the lesson editor. */
-import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
+import { createWorkspaceStore } from '../session/scoped.ts';
 
 /** Begins the address of a draft. The draft's ID follows, then `/` and the number of a step. */
 export const DRAFT_ADDRESS = 'edit.';
@@ -12,4 +12,7 @@ interface EditedLesson {
   readonly link: string;
 }
 
-export const editedLessonStore = createStore<EditedLesson>()(() => ({ lesson: null, link: '' }));
+export const editedLessonStore = createWorkspaceStore<EditedLesson>(() => ({
+  lesson: null,
+  link: '',
+}));

@@ -1,6 +1,4 @@
 /** The state of the lesson editor. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { EditHistory } from '../../../content/lessons/editing/EditHistory.ts';
 import type { Outline, EditRefusal } from '../../../content/lessons/editing/Outline.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
@@ -9,9 +7,12 @@ import { setHighlights } from '../lesson/highlights.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { notify } from '../notices.ts';
 import { oneAtATime } from '../oneAtATime.ts';
-import { historyKeyOf, runStore } from '../run.ts';
+import { historyKeyOf } from '../run.ts';
 import type { LessonDraft } from './drafts.ts';
 import { DRAFT_ADDRESS, editedLessonStore } from './editedLesson.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore, perWorkspace } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 /** The reason why the latest edit was not made. */
 export type EditProblem =
@@ -34,81 +35,97 @@ interface EditorState {
   readonly playing: 'preview' | 'presentation' | null;
 }
 
-export const editorStore = createStore<EditorState>()(() => ({
-  history: null,
-  draft: null,
-  stepKey: null,
-  working: 0,
-  isAtStep: false,
-  problem: null,
-  dialog: null,
-  playing: null,
-}));
+export const editorStore = createWorkspaceStore<EditorState>(
+  () => ({
+    history: null,
+    draft: null,
+    stepKey: null,
+    working: 0,
+    isAtStep: false,
+    problem: null,
+    dialog: null,
+    playing: null,
+  }),
+  watchEditorState,
+);
 
 export function useEditor<T>(select: (state: EditorState) => T): T {
-  return useStore(editorStore, select);
+  return useScopedStore(editorStore, select);
 }
 
-export function currentOutline(): Outline | null {
-  return editorStore.getState().history?.present ?? null;
+export function currentOutline(workspace: Workspace): Outline | null {
+  return editorStore.get(workspace).history?.present ?? null;
 }
 
-export function openEditorDialog(dialog: EditorState['dialog']): void {
-  editorStore.setState({ dialog, problem: null });
+export function openEditorDialog(workspace: Workspace, dialog: EditorState['dialog']): void {
+  editorStore.set(workspace, { dialog, problem: null });
 }
 
-const inTurn = oneAtATime();
+const inTurnOf = perWorkspace(() => oneAtATime());
 
 /** Runs the editor's operations one after another, because each of them may move the run. */
-export async function perform(operation: () => Promise<void>): Promise<void> {
-  editorStore.setState(({ working }) => ({ working: working + 1, problem: null }));
+export async function perform(workspace: Workspace, operation: () => Promise<void>): Promise<void> {
+  editorStore.set(workspace, ({ working }) => ({ working: working + 1, problem: null }));
   try {
-    await inTurn(operation);
+    await inTurnOf(workspace)(operation);
   } catch (thrown) {
     const text = thrown instanceof Error ? thrown.message : String(thrown);
     notify('problem', 'bad', { text }, text);
   } finally {
-    editorStore.setState(({ working }) => ({ working: working - 1 }));
-    followRun();
+    editorStore.set(workspace, ({ working }) => ({ working: working - 1 }));
+    followRun(workspace);
   }
 }
 
 /** Returns a key that changes when the user acts in the run, or moves it to another time. */
-export function positionKeyOf(atUs: number, run = runStore.getState()): string {
+export function positionKeyOf(
+  workspace: Workspace,
+  atUs: number,
+  run = workspace.session.state,
+): string {
   return `${historyKeyOf(run)}@${atUs}`;
 }
 
-function followRun(): void {
-  const { history, stepKey, working, isAtStep: was } = editorStore.getState();
+function followRun(workspace: Workspace): void {
+  const { history, stepKey, working, isAtStep: was } = editorStore.get(workspace);
   if (history === null || working > 0) return;
-  const { playing, nowUs } = runStore.getState().transport;
-  const isAtStep = !playing && stepKey === positionKeyOf(nowUs);
-  if (isAtStep !== was) editorStore.setState({ isAtStep });
+  const { playing, nowUs } = workspace.session.state.transport;
+  const isAtStep = !playing && stepKey === positionKeyOf(workspace, nowUs);
+  if (isAtStep !== was) editorStore.set(workspace, { isAtStep });
 }
 
-runStore.subscribe(followRun);
+function watchEditorState(workspace: Workspace): void {
+  workspace.subscribe(() => followRun(workspace));
+  publishEdits(workspace);
+  editedLessonStore.subscribe(workspace, ({ lesson }) => {
+    if (lesson === null && currentOutline(workspace) !== null) closeEditor(workspace);
+  });
+}
 
 /** Passes the lesson to the page's address and to Share, and the selected step to the picture. */
-editorStore.subscribe(({ history, draft, isAtStep, playing }, previous) => {
-  const outline = history?.present;
-  if (outline === undefined && previous.history === null) return;
-  const link = outline ? `${DRAFT_ADDRESS}${draft?.id}/${outline.at + 1}` : '';
-  const lesson = outline?.lesson ?? null;
-  const known = editedLessonStore.getState();
-  if (known.lesson !== lesson || known.link !== link) editedLessonStore.setState({ lesson, link });
-  const shown = isAtStep && playing === null ? outline : undefined;
-  const editedParts = shown ? shownAt(shown.lesson, shown.at) : null;
-  if (editedParts !== lessonStore.getState().editedParts) lessonStore.setState({ editedParts });
-  if (isLessonOpen(lessonStore.getState())) return;
-  const step = shown?.lesson.steps[shown.at];
-  setHighlights(step?.highlights ?? []);
-  chooseSuspectOfStep(step);
-});
-
-export function closeEditor(): void {
-  editorStore.setState(({ working }) => ({ ...editorStore.getInitialState(), working }));
+function publishEdits(workspace: Workspace): void {
+  editorStore.subscribe(workspace, ({ history, draft, isAtStep, playing }, previous) => {
+    const outline = history?.present;
+    if (outline === undefined && previous.history === null) return;
+    const link = outline ? `${DRAFT_ADDRESS}${draft?.id}/${outline.at + 1}` : '';
+    const lesson = outline?.lesson ?? null;
+    const known = editedLessonStore.get(workspace);
+    if (known.lesson !== lesson || known.link !== link)
+      editedLessonStore.set(workspace, { lesson, link });
+    const shown = isAtStep && playing === null ? outline : undefined;
+    const stepParts = shown ? shownAt(shown.lesson, shown.at) : null;
+    if (stepParts !== lessonStore.get(workspace).stepParts)
+      lessonStore.set(workspace, { stepParts });
+    if (isLessonOpen(lessonStore.get(workspace))) return;
+    const step = shown?.lesson.steps[shown.at];
+    setHighlights(workspace, step?.highlights ?? []);
+    chooseSuspectOfStep(workspace, step);
+  });
 }
 
-editedLessonStore.subscribe(({ lesson }) => {
-  if (lesson === null && currentOutline() !== null) closeEditor();
-});
+export function closeEditor(workspace: Workspace): void {
+  editorStore.set(workspace, ({ working }) => ({
+    ...editorStore.of(workspace).getInitialState(),
+    working,
+  }));
+}

@@ -6,20 +6,23 @@ import { layoutStore } from '../layout.ts';
 import { workStatusStore } from '../work/workStatus.ts';
 import { versionsOf, type LessonDraft } from './drafts.ts';
 import { editorStore } from './editor.ts';
+import type { Workspace } from '../session/session.ts';
 
 type Reopen = (draft: LessonDraft, at: number) => Promise<void>;
 
 /** @param reopen opens the draft again, which finds the times of its steps */
-export function followDraft(reopen: Reopen): void {
+export function followDraft(workspace: Workspace, reopen: Reopen): void {
   // This tab's own edit reaches the work store before it reaches the editor's store.
-  const check = (): void => queueMicrotask(() => takeStoredVersion(reopen));
-  workStatusStore.subscribe(check);
-  editorStore.subscribe(check);
-  layoutStore.subscribe(({ dialog }, previous) => dialog !== previous.dialog && check());
+  const check = (): void => queueMicrotask(() => takeStoredVersion(workspace, reopen));
+  workspace.onDispose(workStatusStore.subscribe(check));
+  editorStore.subscribe(workspace, check);
+  workspace.onDispose(
+    layoutStore.subscribe(({ dialog }, previous) => dialog !== previous.dialog && check()),
+  );
 }
 
-function takeStoredVersion(reopen: Reopen): void {
-  const { draft, history, working, playing, dialog, isAtStep } = editorStore.getState();
+function takeStoredVersion(workspace: Workspace, reopen: Reopen): void {
+  const { draft, history, working, playing, dialog, isAtStep } = editorStore.get(workspace);
   if (draft === null || history === null || working > 0 || playing !== null) return;
   const [text, ...conflicting] = versionsOf(draft.id);
   if (text === undefined || text === draft.text || conflicting.length > 0) return;
@@ -28,7 +31,10 @@ function takeStoredVersion(reopen: Reopen): void {
   const stored = { id: draft.id, text };
   if (withoutWording(known) === withoutWording(lesson)) {
     const present = { ...history.present, lesson };
-    editorStore.setState({ draft: stored, history: recordEdit(history, present, 'otherTab') });
+    editorStore.set(workspace, {
+      draft: stored,
+      history: recordEdit(history, present, 'otherTab'),
+    });
     return;
   }
   // Reopening replaces the run and closes dialogs, so it waits while the author is using them.

@@ -33,6 +33,7 @@ export class FrameBuffer {
   }
 
   clear(): void {
+    if (this.latest) this.#giveBack(this.latest.buffer);
     this.latest = null;
     this.serial += 1;
   }

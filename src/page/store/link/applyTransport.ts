@@ -4,38 +4,34 @@
  * apply at most ten times per second, and the last one is never dropped.
  */
 import type { TransportState } from '../../../model/protocol/messages.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
+import { perRun } from '../session/scoped.ts';
 
 const CLOCK_PERIOD_MS = 100;
 
-let pending: TransportState | null = null;
-let timer: ReturnType<typeof setTimeout> | null = null;
+const clockOf = perRun(() => ({
+  pending: null as TransportState | null,
+  timer: null as ReturnType<typeof setTimeout> | null,
+}));
 
-export function applyTransport(next: TransportState): void {
-  if (isStateChange(runStore.getState().transport, next)) {
-    pending = null;
-    runStore.setState({ transport: next });
+export function applyTransport(session: RunSession, next: TransportState): void {
+  const clock = clockOf(session);
+  if (session !== session.workspace.session || isStateChange(session.state.transport, next)) {
+    clock.pending = null;
+    session.setState({ transport: next });
     return;
   }
-  pending = next;
-  timer ??= setTimeout(applyClockStep, CLOCK_PERIOD_MS);
-}
-
-/**
- * Discards a pending clock update. Called when another run is opened, because the update belongs to
- * the previous run.
- */
-export function dropClockStep(): void {
-  if (timer !== null) clearTimeout(timer);
-  timer = null;
-  pending = null;
+  clock.pending = next;
+  clock.timer ??= setTimeout(() => applyClockStep(session), CLOCK_PERIOD_MS);
 }
 
 /** Applies a pending clock update now. */
-export function applyClockStep(): void {
-  const transport = pending;
-  dropClockStep();
-  if (transport) runStore.setState({ transport });
+export function applyClockStep(session: RunSession): void {
+  const clock = clockOf(session);
+  const { pending: transport, timer } = clock;
+  if (timer !== null) clearTimeout(timer);
+  [clock.pending, clock.timer] = [null, null];
+  if (transport) session.setState({ transport });
 }
 
 function isStateChange(a: TransportState, b: TransportState): boolean {

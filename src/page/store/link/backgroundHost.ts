@@ -3,8 +3,10 @@
  * request.
  */
 import type { Answer, RequestName, Requests } from '../../../model/protocol/messages.ts';
-import { FINDINGS } from './findings.ts';
 import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
+import type { Workspace } from '../session/session.ts';
+import { perWorkspace } from '../session/scoped.ts';
+import { routeFindings } from './findings.ts';
 
 export const NO_WORKER: Answer<never> = {
   ok: false,
@@ -12,40 +14,42 @@ export const NO_WORKER: Answer<never> = {
 };
 
 let makePort: (() => WorkerPort) | null = null;
-let link: WorkerLink | null = null;
+
+const backgroundOf = perWorkspace(
+  () => ({ link: null as WorkerLink | null }),
+  (workspace) => workspace.onDispose(() => backgroundOf(workspace).link?.close()),
+);
 
 /**
  * Registers the factory for background workers. They can process only runs that are simulated in
  * the browser, because a bridge server keeps the history of its simulation itself.
  */
 export function provideBackgroundHost(make: () => WorkerPort): void {
-  link?.close();
-  link = null;
   makePort = make;
 }
 
 export function askInBackground<K extends RequestName>(
+  workspace: Workspace,
   name: K,
   payload: Requests[K][0],
 ): Promise<Answer<Requests[K][1]>> {
-  try {
-    link ??= makePort && new WorkerLink(makePort(), FINDINGS, () => (link = null));
-  } catch {
-    // The hosting site's security policy does not allow a second worker, so do not try again.
-    makePort = null;
-  }
-  if (link !== null) return link.ask(name, payload);
-  return Promise.resolve(NO_WORKER);
+  const background = backgroundOf(workspace);
+  background.link ??= newBackgroundLink(() => (background.link = null), routeFindings(workspace));
+  return background.link?.ask(name, payload) ?? Promise.resolve(NO_WORKER);
 }
 
-/**
- * Starts an additional simulation worker, which the caller must close. Returns null if the page
- * cannot start one.
- */
-export function newBackgroundLink(onDeath: () => void, sink: EventSink = {}): WorkerLink | null {
+/** Starts an additional simulation worker. Returns null if the page cannot start one. */
+export function newBackgroundPort(): WorkerPort | null {
   try {
-    return makePort && new WorkerLink(makePort(), { ...FINDINGS, ...sink }, onDeath);
+    return makePort && makePort();
   } catch {
+    // The hosting site's security policy does not allow another worker.
     return null;
   }
+}
+
+/** Like `newBackgroundPort`, for requests without a run on the screen. The caller closes the link. */
+export function newBackgroundLink(onDeath: () => void, sink: EventSink = {}): WorkerLink | null {
+  const port = newBackgroundPort();
+  return port && new WorkerLink(port, sink, onDeath);
 }

@@ -1,5 +1,5 @@
 /**
- * A single requestAnimationFrame loop for the whole page. Panels register a draw callback and
+ * The one requestAnimationFrame loop of a workspace. Panels register a draw callback and
  * unregister it when hidden. Other code must not start its own animation loop.
  *
  * The loop stops when nothing has changed for a while, and `requestRedraw` starts it again. While the
@@ -9,10 +9,10 @@
 import type { FrameView } from '../../../model/protocol/Frame.ts';
 import { isRunCovered } from '../isRunCovered.ts';
 import { notify } from '../notices.ts';
-import { runStore } from '../run.ts';
-import { frames } from './link.ts';
 import { onRedrawRequest } from './redraw.ts';
 import { beginFrame } from './smoothMotion.ts';
+import type { Workspace } from '../session/session.ts';
+import { perWorkspace } from '../session/scoped.ts';
 
 export interface Draw {
   /**
@@ -25,49 +25,64 @@ export interface Draw {
 /** The time for which the loop outlasts a change. A callback may postpone its update for this long. */
 const AWAKE_MS = 600;
 
-const draws = new Set<Draw>();
+const loopOf = perWorkspace(
+  () => ({
+    draws: new Set<Draw>(),
+    handle: 0,
+    isChanged: false,
+    awakeUntilMs: 0,
+    wasSuspended: false,
+  }),
+  wakeOnRequest,
+);
 /**
  * Draw callbacks that have thrown an error. Each callback's error is reported once, not on every
  * frame. A panel may replace its callback, so the last error is not reported again either.
  */
 const reported = new WeakSet<Draw>();
 let lastError: string | null = null;
-let handle = 0;
-let isChanged = false;
-let awakeUntilMs = 0;
-let wasSuspended = false;
 
-onRedrawRequest(() => {
+function wakeOnRequest(workspace: Workspace): void {
+  const loop = loopOf(workspace);
   // One more turn lets the views stop their animations.
-  if (!wasSuspended || !isSuspended()) wake();
-});
+  const stop = onRedrawRequest(
+    () => (loop.wasSuspended && isSuspended(workspace)) || wake(workspace),
+  );
+  workspace.onDispose(stop);
+  workspace.onDispose(() => loop.draws.clear());
+}
 
 /** @returns a function that unregisters the callback */
-export function onFrame(draw: Draw): () => void {
-  draws.add(draw);
-  wake();
-  return () => draws.delete(draw);
+export function onFrame(workspace: Workspace, draw: Draw): () => void {
+  const loop = loopOf(workspace);
+  loop.draws.add(draw);
+  wake(workspace);
+  return () => loop.draws.delete(draw);
 }
 
-function wake(): void {
-  isChanged = true;
-  if (handle === 0 && draws.size > 0) handle = requestAnimationFrame(turn);
+function wake(workspace: Workspace): void {
+  const loop = loopOf(workspace);
+  loop.isChanged = true;
+  if (loop.handle === 0 && loop.draws.size > 0)
+    loop.handle = requestAnimationFrame((timeMs) => turn(workspace, timeMs));
 }
 
-function isSuspended(): boolean {
-  return runStore.getState().transport.playing && isRunCovered();
+function isSuspended(workspace: Workspace): boolean {
+  return workspace.session.state.transport.playing && isRunCovered();
 }
 
-function turn(timeMs: number): void {
-  if (isChanged) awakeUntilMs = timeMs + AWAKE_MS;
-  isChanged = false;
-  wasSuspended = isSuspended();
-  const isContinuous = beginFrame() || !runStore.getState().transport.playing;
-  const isAwake = isContinuous && !wasSuspended && draws.size > 0 && timeMs < awakeUntilMs;
-  handle = isAwake ? requestAnimationFrame(turn) : 0;
-  for (const draw of draws) {
+function turn(workspace: Workspace, timeMs: number): void {
+  const loop = loopOf(workspace);
+  if (loop.isChanged) loop.awakeUntilMs = timeMs + AWAKE_MS;
+  loop.isChanged = false;
+  loop.wasSuspended = isSuspended(workspace);
+  const isContinuous = beginFrame(workspace) || !workspace.session.state.transport.playing;
+  const isAwake =
+    isContinuous && !loop.wasSuspended && loop.draws.size > 0 && timeMs < loop.awakeUntilMs;
+  loop.handle = isAwake ? requestAnimationFrame((timeMs) => turn(workspace, timeMs)) : 0;
+  for (const draw of loop.draws) {
     try {
-      draw(frames.latest, timeMs, frames.serial);
+      draw(workspace.session.frames.latest, timeMs, workspace.session.frames.serial);
     } catch (thrown) {
       // Catch the error here, because React error boundaries do not cover animation frame callbacks
       // and the remaining panels must still be drawn.
@@ -91,6 +106,6 @@ function report(draw: Draw, thrown: unknown): void {
  *
  * @returns a function that unregisters the callback
  */
-export function onTick(draw: (timeMs: number) => void): () => void {
-  return onFrame((_frame, timeMs) => draw(timeMs));
+export function onTick(workspace: Workspace, draw: (timeMs: number) => void): () => void {
+  return onFrame(workspace, (_frame, timeMs) => draw(timeMs));
 }

@@ -4,32 +4,32 @@
  */
 import type { Answer } from '../../../model/protocol/messages.ts';
 import { tooLargeToTry } from '../../../analysis/runs/tooLargeToTry.ts';
-import { inputsOfBranch, runStore } from '../run.ts';
 import { askInBackground } from './backgroundHost.ts';
-import { findingListeners, type FindingListeners } from './findings.ts';
-import { askHost } from './link.ts';
+import { findingListenersOf, type FindingListeners } from './findings.ts';
+import type { RunSession } from '../session/session.ts';
 
 const REQUESTS = { diagnosis: 'run.diagnose', resilience: 'run.resilience' } as const;
 
 /** Whether the open run is small enough for what-if simulations. */
-export function canRunWhatIfs(): boolean {
-  return tooLargeToTry(runStore.getState().setup?.processes.length ?? 0) === null;
+export function canRunWhatIfs(session: RunSession): boolean {
+  return tooLargeToTry(session.state.setup?.processes.length ?? 0) === null;
 }
 
 /** @param listener receives partial results as they arrive */
 export function requestWhatIfs<K extends keyof typeof REQUESTS>(
+  session: RunSession,
   finding: K,
   listener: FindingListeners[K],
 ): Promise<Answer<null>> {
-  const { setup, isLive, transport } = runStore.getState();
+  const { setup, isLive, transport } = session.state;
   const name: (typeof REQUESTS)[keyof typeof REQUESTS] = REQUESTS[finding];
-  findingListeners[finding] = listener;
+  findingListenersOf(session.workspace)[finding] = listener;
   // The open run's worker checks the resilience of a large run, because that needs no copy of it.
-  const isCounted = finding === 'resilience' && !canRunWhatIfs();
-  if (isLive || isCounted || setup === null) return askHost(name, null);
-  return askInBackground(name, {
+  const isCounted = finding === 'resilience' && !canRunWhatIfs(session);
+  if (isLive || isCounted || setup === null) return session.ask(name, null);
+  return askInBackground(session.workspace, name, {
     setup,
-    inputs: inputsOfBranch(),
+    inputs: session.inputs,
     atUs: Math.floor(transport.nowUs),
   });
 }

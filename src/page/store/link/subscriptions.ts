@@ -3,28 +3,39 @@
  * tells the simulation worker what to include in its state snapshots (frames).
  */
 import type { ViewSubscription } from '../../../model/protocol/ViewSubscription.ts';
-import { askHost } from './link.ts';
 import { isRunCovered } from '../isRunCovered.ts';
+import { selectionStore } from '../selection.ts';
+import type { Workspace } from '../session/session.ts';
 import { layoutStore } from '../layout.ts';
+import { perWorkspace } from '../session/scoped.ts';
 
 export type FrameSections = Partial<Omit<ViewSubscription, 'seenBy' | 'isCovered' | 'isSteady'>> & {
   /** Whether the panel needs sixty frames a second. */
   readonly isSmooth?: boolean;
 };
 
-const wants = new Set<FrameSections>();
-let sent = '';
+const sectionsOf = perWorkspace(
+  () => ({ wants: new Set<FrameSections>(), sent: '' }),
+  (workspace) => {
+    const send = (): void => sendSubscription(workspace);
+    workspace.follow(selectionStore.of, (now, before) => now.seenBy !== before.seenBy && send());
+    workspace.onDispose(
+      layoutStore.subscribe((now, before) => now.dialog !== before.dialog && send()),
+    );
+  },
+);
 
 /**
  * Registers the optional simulation data that a visible panel needs. Returns a function that
  * unregisters it.
  */
-export function subscribeToSections(what: FrameSections): () => void {
-  wants.add(what);
-  sendSubscription();
+export function subscribeToSections(workspace: Workspace, what: FrameSections): () => void {
+  const sections = sectionsOf(workspace);
+  sections.wants.add(what);
+  sendSubscription(workspace);
   return () => {
-    wants.delete(what);
-    sendSubscription();
+    sections.wants.delete(what);
+    sendSubscription(workspace);
   };
 }
 
@@ -32,15 +43,16 @@ export function subscribeToSections(what: FrameSections): () => void {
  * @param isForced whether to send the subscription even if it has not changed, e.g. to a newly
  *   started worker
  */
-export function sendSubscription(isForced = false): void {
+export function sendSubscription(workspace: Workspace, isForced = false): void {
+  const sections = sectionsOf(workspace);
   const sum = {
-    ...mergeSubscriptions([...wants], layoutStore.getState().seenBy),
-    ...(isRunCovered() && { isCovered: true, isSteady: true }),
+    ...mergeSubscriptions([...sections.wants], selectionStore.get(workspace.session).seenBy),
+    ...(workspace.isInteractive && isRunCovered() && { isCovered: true, isSteady: true }),
   };
   const text = JSON.stringify(sum);
-  if (text === sent && !isForced) return;
-  sent = text;
-  void askHost('view.subscribe', sum);
+  if (text === sections.sent && !isForced) return;
+  sections.sent = text;
+  void workspace.ask('view.subscribe', sum);
 }
 
 export function mergeSubscriptions(
@@ -73,7 +85,3 @@ export function mergeSubscriptions(
     seenBy,
   };
 }
-
-layoutStore.subscribe((state, previous) => {
-  if (state.seenBy !== previous.seenBy || state.dialog !== previous.dialog) sendSubscription();
-});

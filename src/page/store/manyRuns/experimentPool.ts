@@ -2,8 +2,8 @@
  * The workers of "Many runs". They exist while the view is open or an experiment is running, so
  * that the next question finds the engine loaded and compiled.
  */
-import { runStore } from '../run.ts';
 import { WorkerPool } from './WorkerPool.ts';
+import type { Workspace } from '../session/session.ts';
 
 /** About the time in which a new worker finishes its first run. */
 const DRAIN_MS = 1_000;
@@ -13,28 +13,28 @@ let isKeptWarm = false;
 let isInUse = false;
 
 /** Starts the workers ahead of the first question. Returns a function that stops keeping them. */
-export function keepPoolWarm(): () => void {
+export function keepPoolWarm(workspace: Workspace): () => void {
   isKeptWarm = true;
-  startedPool();
+  startedPool(workspace);
   return () => {
     isKeptWarm = false;
     if (!isInUse) closePool();
   };
 }
 
-export function acquirePool(): WorkerPool {
+export function acquirePool(workspace: Workspace): WorkerPool {
   isInUse = true;
-  return startedPool();
+  return startedPool(workspace);
 }
 
 /**
  * Ends an experiment's use of the pool. The workers of an aborted experiment are replaced, because
  * a run can take minutes and only terminating its worker interrupts it.
  */
-export function releasePool(outcome: 'finished' | 'aborted'): void {
+export function releasePool(workspace: Workspace, outcome: 'finished' | 'aborted'): void {
   isInUse = false;
   if (outcome === 'aborted' || !isKeptWarm) closePool();
-  if (isKeptWarm) startedPool();
+  if (isKeptWarm) startedPool(workspace);
 }
 
 /**
@@ -48,8 +48,8 @@ export async function drainPool(runs: Promise<unknown>): Promise<void> {
   if (!hasEnded && pool === drained) closePool();
 }
 
-function startedPool(): WorkerPool {
-  pool ??= new WorkerPool(() => (runStore.getState().transport.playing ? 1 : 0));
+function startedPool(workspace: Workspace): WorkerPool {
+  pool ??= new WorkerPool(() => (workspace.session.state.transport.playing ? 1 : 0));
   pool.start();
   return pool;
 }

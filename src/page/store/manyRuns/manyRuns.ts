@@ -18,7 +18,7 @@ import { changesLoad, withSettingsInSetup } from '../../../analysis/runs/withSet
 import { openRun } from '../actions.ts';
 import { behaviourOf } from '../behaviourOf.ts';
 import { layoutStore, openDialog } from '../layout.ts';
-import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
+import { historyKeyOf } from '../run.ts';
 import { acquirePool, drainPool, releasePool } from './experimentPool.ts';
 import type { SuggestedPlot } from '../../../analysis/runs/experiments/factors/choosePlot.ts';
 import {
@@ -33,9 +33,9 @@ import { isBreaking } from '../../../analysis/runs/headline/faultKindIn.ts';
 import { factorsOf } from '../../../model/formats/questions/factors.ts';
 import { fail, ok } from '../../../model/base/Result.ts';
 import type { BuiltDeployment } from '../../../model/protocol/SetupObstacle.ts';
-import { askHost } from '../link/link.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { templateFor } from '../../../model/formats/setup/labSetup.ts';
+import type { Workspace } from '../session/session.ts';
 
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
@@ -67,11 +67,8 @@ export interface ManyRunsState {
   /** Wall-clock time spent on the experiment's runs. */
   readonly elapsedMs: number;
   readonly error: RequestError | null;
-  /**
-   * The run that was last opened from the experiment's results, identified by `RunState.generation`
-   * (the count of runs opened).
-   */
-  readonly openedGeneration: number;
+  /** The `visitId` of the run that was last opened from the experiment's results. */
+  readonly openedVisit: string | null;
   /**
    * The initial number of inputs of the run that was last opened from the experiment's results. If
    * the run now has more inputs, the user has modified it.
@@ -79,8 +76,8 @@ export interface ManyRunsState {
   readonly openedInputs: number;
   /** The dot whose run was opened last, which is selected when the user returns. */
   readonly openedDot: DotAddress | null;
-  /** The `RunState.generation` of the run from which the question was built, or -1. */
-  readonly plottedGeneration: number;
+  /** The `RunState.visitId` of the run from which the question was built. */
+  readonly plottedVisit: string | null;
 }
 
 export interface DotAddress {
@@ -112,10 +109,10 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   isPlaying: false,
   elapsedMs: 0,
   error: null,
-  openedGeneration: -1,
+  openedVisit: null,
   openedInputs: 0,
   openedDot: null,
-  plottedGeneration: -1,
+  plottedVisit: null,
 }));
 
 /** Identifies the call of `playQuestion` that is running. */
@@ -137,95 +134,100 @@ export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
  * Prepares the page when it opens. Unless the user has chosen or changed a question, it plots the
  * open run.
  */
-export async function prepareQuestion(): Promise<void> {
+export async function prepareQuestion(workspace: Workspace): Promise<void> {
   const { question, topic, isUntouched } = manyRunsStore.getState();
   if (layoutStore.getState().isFromTest && question !== null) return;
-  const isOutdated = plottedHistory !== historyKeyOf(runStore.getState()) && !isViewingRun();
+  const isOutdated =
+    plottedHistory !== historyKeyOf(workspace.session.state) && !isViewingRun(workspace);
   const isRebuilt = question === null || (isUntouched && topic === null && isOutdated);
   builtSetup = null;
   testedSetup = null;
-  if (hasBuiltDeployment()) {
+  if (hasBuiltDeployment(workspace)) {
     // Without a question the form is hidden, so it cannot be submitted for the previous deployment.
     if (isRebuilt) manyRunsStore.setState({ question: null });
-    const answer = await askHost('inspect.builtSetup', null);
+    const answer = await workspace.ask('inspect.builtSetup', null);
     builtSetup = answer.ok ? answer.value : null;
     if (manyRunsStore.getState().question !== null) return;
   }
-  if (isRebuilt) plotOpenRun();
+  if (isRebuilt) plotOpenRun(workspace);
 }
 
 /** Opens the page with the open run's faults, plotted against one setting. */
-export function plotOpenRun(plot?: SuggestedPlot): void {
-  const run = runStore.getState();
+export function plotOpenRun(workspace: Workspace, plot?: SuggestedPlot): void {
+  const run = workspace.session.state;
   const { question: previous, ownSeeds } = manyRunsStore.getState();
   if (run.setup === null) return;
-  const inputs = behaviourOf(run.setup).canVarySetup ? inputsOfBranch() : [];
+  const inputs = behaviourOf(run.setup).canVarySetup ? workspace.session.inputs : [];
   // Faults are repeated after the operations that preceded them, so they begin with the initial nodes.
   const built = plot || inputs.some(({ input }) => isBreaking(input)) ? null : builtSetup;
   const own = built ? { setup: built, inputs: [] } : { setup: templateFor(run.setup), inputs };
   // A run that was opened from a plot has that plot's workload and values in its setup.
   const question =
-    plot && previous && isViewingRun()
+    plot && previous && isViewingRun(workspace)
       ? withPlot(previous, plot)
       : { ...plotOfRun(own, plot), ...ownSeeds };
   plottedHistory = historyKeyOf(run);
-  openQuestion(question);
-  manyRunsStore.setState({ isUntouched: plot === undefined, plottedGeneration: run.generation });
+  openQuestion(workspace, question);
+  manyRunsStore.setState({ isUntouched: plot === undefined, plottedVisit: run.visitId });
 }
 
 /** Whether the open run was opened from the results, and the user has not changed it. */
 export function isViewingRun(
-  { generation, transport } = runStore.getState(),
-  { openedGeneration, openedInputs } = manyRunsStore.getState(),
+  workspace: Workspace,
+  { visitId, transport } = workspace.session.state,
+  { openedVisit, openedInputs } = manyRunsStore.getState(),
 ): boolean {
   return (
-    generation === openedGeneration &&
+    visitId === openedVisit &&
     transport.branch === 0 &&
-    inputsOfBranch().length <= openedInputs
+    workspace.session.inputs.length <= openedInputs
   );
 }
 
-function hasBuiltDeployment(): boolean {
-  return inputsOfBranch().some(
+function hasBuiltDeployment(workspace: Workspace): boolean {
+  return workspace.session.inputs.some(
     ({ input }) => BUILDING_INPUTS.has(input.type) || changesLoad(input),
   );
 }
 
 /** Returns the open run's deployment, with the nodes and the settings that the user has changed. */
-export async function presentDeployment(setup: RunSetup): Promise<BuiltDeployment> {
-  const initial = withSettingsInSetup({ setup, inputs: inputsOfBranch() }).setup;
+export async function presentDeployment(
+  workspace: Workspace,
+  setup: RunSetup,
+): Promise<BuiltDeployment> {
+  const initial = withSettingsInSetup({ setup, inputs: workspace.session.inputs }).setup;
   const hasInitialNodes = setup.processes.length > 0;
-  if (hasInitialNodes && !hasBuiltDeployment()) return ok(initial);
-  const answer = await askHost('inspect.builtDeployment', null);
+  if (hasInitialNodes && !hasBuiltDeployment(workspace)) return ok(initial);
+  const answer = await workspace.ask('inspect.builtDeployment', null);
   return answer.ok && (answer.value.ok || !hasInitialNodes) ? answer.value : ok(initial);
 }
 
 /** Opens the page with a built-in experiment for the deployment that Test shows, and runs it. */
-export function askAbout(setup: RunSetup, topic: QuestionTopic): void {
+export function askAbout(workspace: Workspace, setup: RunSetup, topic: QuestionTopic): void {
   testedSetup = setup;
-  chooseTopic(topic);
+  chooseTopic(workspace, topic);
   openDialog('runs');
-  void playQuestion();
+  void playQuestion(workspace);
 }
 
 /**
  * Fills the form with a built-in experiment for the open run's deployment. If the open run is
  * itself one of an experiment's runs, that experiment's deployment is used instead.
  */
-export function chooseTopic(topic: QuestionTopic): void {
-  const { setup: open, generation } = runStore.getState();
-  const { question: previous, openedGeneration, ownSeeds } = manyRunsStore.getState();
-  const isOfAnswer = generation === openedGeneration && topic !== 'incident';
+export function chooseTopic(workspace: Workspace, topic: QuestionTopic): void {
+  const { setup: open, visitId } = workspace.session.state;
+  const { question: previous, openedVisit, ownSeeds } = manyRunsStore.getState();
+  const isOfAnswer = visitId === openedVisit && topic !== 'incident';
   const setup = isOfAnswer ? (previous?.setup ?? open) : open;
   if (setup === null) return;
   const run = withSettingsInSetup({
     setup: templateFor(setup),
-    inputs: behaviourOf(setup).canVarySetup ? inputsOfBranch() : [],
+    inputs: behaviourOf(setup).canVarySetup ? workspace.session.inputs : [],
   });
   // An incident repeats the run's own operations, so it begins with the initial nodes.
   const built = topic === 'incident' ? null : (testedSetup ?? (isOfAnswer ? null : builtSetup));
   // The form may remember a topic of another deployment.
-  if (!listTopics(built ?? run.setup).includes(topic)) return chooseTopic('timeout');
+  if (!listTopics(built ?? run.setup).includes(topic)) return chooseTopic(workspace, 'timeout');
   const full = withChoicesAsFactor(builtInQuestion(topic, built ?? run.setup, run.inputs));
   const question = { ...full, seeds: Math.min(FIRST_SEEDS, full.seeds), ...ownSeeds };
   const fullSeeds = full.seeds;
@@ -240,60 +242,60 @@ export function chooseTopic(topic: QuestionTopic): void {
 }
 
 /** Extends the finished built-in experiment to as many seeds as it uses on the command line. */
-export function playFullSeeds(): void {
+export function playFullSeeds(workspace: Workspace): void {
   const { experiment, fullSeeds } = manyRunsStore.getState();
   if (experiment === null) return;
   const many = experiment.many.withSeeds(fullSeeds);
   manyRunsStore.setState({ question: many.question, experiment: { ...experiment, many } });
-  void playQuestion();
+  void playQuestion(workspace);
 }
 
-export function editQuestion(edited: Question): void {
+export function editQuestion(workspace: Workspace, edited: Question): void {
   const { question: previous, isDetailed } = manyRunsStore.getState();
   const isRefitted =
     previous?.settings === edited.settings &&
     canUseLightWorkload(previous) !== canUseLightWorkload(edited);
   const question = isRefitted ? withFittingWorkload(edited) : edited;
   manyRunsStore.setState({ question, isUntouched: false, error: null });
-  if (!isDetailed) void playQuestion();
+  if (!isDetailed) void playQuestion(workspace);
 }
 
 /** Asks the same question about another deployment. The first view plots the open run afresh. */
-export function takeDeployment(setup: RunSetup): void {
+export function takeDeployment(workspace: Workspace, setup: RunSetup): void {
   const { question, isDetailed } = manyRunsStore.getState();
-  if (question !== null && isDetailed) editQuestion({ ...question, setup });
-  else plotOpenRun();
+  if (question !== null && isDetailed) editQuestion(workspace, { ...question, setup });
+  else plotOpenRun(workspace);
 }
 
 export function showDetails(isDetailed: boolean): void {
   manyRunsStore.setState({ isDetailed });
 }
 
-export function chooseSeeds(chosen: OwnSeeds): void {
+export function chooseSeeds(workspace: Workspace, chosen: OwnSeeds): void {
   const { question, ownSeeds } = manyRunsStore.getState();
   manyRunsStore.setState({ ownSeeds: { ...ownSeeds, ...chosen } });
-  if (question !== null) editQuestion({ ...question, ...chosen });
+  if (question !== null) editQuestion(workspace, { ...question, ...chosen });
 }
 
 /** Opens a shared experiment and, if `starts`, runs it again. */
-export function openQuestion(question: Question, starts = true): void {
+export function openQuestion(workspace: Workspace, question: Question, starts = true): void {
   const { cases, requirements, worst } = question;
   const isPlot = factorsOf(question).length > 0 && cases.length === 1;
   const isDetailed = !isPlot || requirements.length > 0 || worst > 0;
-  const origin = { topic: null, fullSeeds: 0, isUntouched: false, plottedGeneration: -1 };
+  const origin = { topic: null, fullSeeds: 0, isUntouched: false, plottedVisit: null };
   manyRunsStore.setState({ question, isDetailed, ...origin });
   openDialog('runs');
-  if (starts) void playQuestion();
+  if (starts) void playQuestion(workspace);
 }
 
 /** Runs the form's experiment. The runs that the previous experiment has finished are not repeated. */
-export async function playQuestion(): Promise<void> {
+export async function playQuestion(workspace: Workspace): Promise<void> {
   const { question, experiment: previous, elapsedMs } = manyRunsStore.getState();
   if (question === null) return;
   const isResumed = previous?.many.question === question;
   const read = isResumed ? ({ ok: true, value: previous } as const) : planExperiment(question);
   if (!read.ok) {
-    stopPlaying();
+    stopPlaying(workspace);
     return manyRunsStore.setState({ error: read.error });
   }
   const { many } = read.value;
@@ -317,21 +319,21 @@ export async function playQuestion(): Promise<void> {
   publish({ experiment: read.value, isPlaying: true, error: null, openedDot: null });
   if (isReplacing) await drainPool(runningJobs);
   if (attempt !== own) return;
-  const jobs = playExperiment(read.value, workersOf(own), () => {
+  const jobs = playExperiment(read.value, workersOf(workspace, own), () => {
     const isFirstAnswer = drawnSeeds === 0 && many.completeSeeds > 0;
     if (attempt === own && (isFirstAnswer || performance.now() - drawnMs >= REDRAW_MS)) publish({});
   });
   runningJobs = jobs;
   const failure = await jobs;
   if (attempt !== own) return;
-  releasePool(failure === null ? 'finished' : 'aborted');
+  releasePool(workspace, failure === null ? 'finished' : 'aborted');
   attempt = null;
   publish({ isPlaying: false, error: failure });
 }
 
 /** The pool's workers, which take no further runs once another attempt has begun. */
-function workersOf(own: symbol): Workers {
-  const pool = acquirePool();
+function workersOf(workspace: Workspace, own: symbol): Workers {
+  const pool = acquirePool(workspace);
   return {
     get count() {
       return pool.count;
@@ -341,9 +343,9 @@ function workersOf(own: symbol): Workers {
 }
 
 /** Stops the experiment and keeps the results so far. */
-export function stopPlaying(): void {
+export function stopPlaying(workspace: Workspace): void {
   if (attempt === null) return;
-  releasePool('aborted');
+  releasePool(workspace, 'aborted');
   attempt = null;
   manyRunsStore.setState(({ version }) => ({ version: version + 1, isPlaying: false }));
 }
@@ -353,19 +355,19 @@ export function opensAtUs({ faultUs }: Pick<ReplayableRun, 'faultUs'>): number {
 }
 
 /** Opens one run of the experiment. The results are kept, so that the user can return to them. */
-export async function openWholeRun(run: ReplayableRun): Promise<void> {
-  if (!(await openRun(run.setup, run.inputs, opensAtUs(run)))) return;
+export async function openWholeRun(workspace: Workspace, run: ReplayableRun): Promise<void> {
+  if (!(await openRun(workspace, run.setup, run.inputs, opensAtUs(run)))) return;
   manyRunsStore.setState({
-    openedGeneration: runStore.getState().generation,
+    openedVisit: workspace.session.state.visitId,
     openedInputs: run.inputs.length,
   });
   openDialog(null);
 }
 
-export function openDot(openedDot: DotAddress): void {
+export function openDot(workspace: Workspace, openedDot: DotAddress): void {
   const { choice, inCase, seed } = openedDot;
   const run = manyRunsStore.getState().experiment?.many.runOf(choice, inCase, seed);
   if (!run) return;
   manyRunsStore.setState({ openedDot });
-  void openWholeRun(run);
+  void openWholeRun(workspace, run);
 }

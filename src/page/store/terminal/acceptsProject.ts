@@ -1,9 +1,9 @@
 import { layoutStore } from '../layout.ts';
-import { runStore } from '../run.ts';
 import { offersShell } from './offersShell.ts';
+import type { RunSession } from '../session/session.ts';
 
 /** Whether a lab is on screen. A page that covers it, such as Test, reads dropped folders itself. */
-export function acceptsProject(): boolean {
-  const isLab = runStore.getState().setup?.lab === true;
-  return isLab && offersShell() && layoutStore.getState().dialog === null;
+export function acceptsProject(session: RunSession): boolean {
+  const isLab = session.state.setup?.lab === true;
+  return isLab && offersShell(session) && layoutStore.getState().dialog === null;
 }

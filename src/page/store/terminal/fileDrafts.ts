@@ -3,8 +3,8 @@ import { createStore } from 'zustand/vanilla';
 import { TYPED_CHARS_MAX } from '../../../model/protocol/terminal/terminalLimits.ts';
 import { giveInput } from '../actions.ts';
 import { guardLeaving } from '../guardLeaving.ts';
-import { askHost } from '../link/link.ts';
 import type { FileLocation } from '../../../model/protocol/terminal/TerminalView.ts';
+import type { RunSession } from '../session/session.ts';
 
 interface FileDraft extends FileLocation {
   readonly text: string;
@@ -27,8 +27,8 @@ export function discardDraft(file: FileLocation): void {
   setDraft(file, null);
 }
 
-export async function readFile(file: FileLocation): Promise<string | null> {
-  const answer = await askHost('terminal.readFile', file);
+export async function readFile(session: RunSession, file: FileLocation): Promise<string | null> {
+  const answer = await session.ask('terminal.readFile', file);
   return answer.ok ? answer.value : null;
 }
 
@@ -39,6 +39,7 @@ export async function readFile(file: FileLocation): Promise<string | null> {
  * @param onRead receives the stored text whenever it has been read
  */
 export async function saveFile(
+  session: RunSession,
   file: FileLocation,
   seen: string | null,
   onRead: (stored: string | null) => void,
@@ -46,11 +47,11 @@ export async function saveFile(
   const draft = findDraft(file);
   const text = draft?.text.replace(/[^\n]$/, '$&\n') ?? '';
   if (text.length > TYPED_CHARS_MAX) return 'tooLong';
-  const stored = await readFile(file);
+  const stored = await readFile(session, file);
   onRead(stored);
   if (draft === undefined && stored !== null) return null;
   if (stored !== seen && seen === draft?.base) return 'changed';
-  if (!(await giveInput({ type: 'file.save', ...file, text }))) return 'notSaved';
+  if (!(await giveInput(session, { type: 'file.save', ...file, text }))) return 'notSaved';
   onRead(text);
   const latest = findDraft(file);
   setDraft(file, latest === undefined || latest === draft ? null : { ...latest, base: text });

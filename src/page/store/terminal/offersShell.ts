@@ -1,7 +1,10 @@
-import { layoutOf } from '../lesson/lesson.ts';
-import { runStore } from '../run.ts';
+import { layoutOf, lessonStore } from '../lesson/lesson.ts';
+import type { RunSession } from '../session/session.ts';
 
 /** Lessons, challenges other than labs, and a bridge's simulation have only the redis-cli prompt. */
-export function offersShell(): boolean {
-  return !runStore.getState().isLive && ['ordinary', 'workbench'].includes(layoutOf());
+export function offersShell(session: RunSession): boolean {
+  return (
+    !session.state.isLive &&
+    ['ordinary', 'workbench'].includes(layoutOf(lessonStore.get(session.workspace)))
+  );
 }

@@ -4,20 +4,21 @@ import { notify } from '../notices.ts';
 import { requestInputFocus } from './inputFocus.ts';
 import { offersShell } from './offersShell.ts';
 import { terminalStore } from './terminals.ts';
+import type { RunSession } from '../session/session.ts';
 
 /** Shows the terminals, and moves the focus into the active one. */
-export function openWorkbench(): void {
-  showWorkbench('terminal');
-  terminalStore.setState({ showsFiles: false });
+export function openWorkbench(session: RunSession): void {
+  showWorkbench(session, 'terminal');
+  terminalStore.set(session, { showsFiles: false });
   requestInputFocus();
 }
 
 /** Types at an idle shell prompt, in another terminal if the active one is busy. */
-export function typeInTerminal(text: string): void {
-  if (!offersShell()) return;
-  openWorkbench();
+export function typeInTerminal(session: RunSession, text: string): void {
+  if (!offersShell(session)) return;
+  openWorkbench(session);
   import('./terminalActions.ts').then(
-    ({ typeAtIdlePrompt }) => typeAtIdlePrompt(text),
+    ({ typeAtIdlePrompt }) => typeAtIdlePrompt(session, text),
     () => notify('notLoaded', 'bad'),
   );
 }

@@ -1,41 +1,45 @@
 import { watchPlaybackControl } from '../actions.ts';
-import { askHost } from '../link/link.ts';
-import { runStore } from '../run.ts';
 import { findView, terminalStore } from './terminals.ts';
-import { layoutOf } from '../lesson/lesson.ts';
+import { layoutOf, lessonStore } from '../lesson/lesson.ts';
+import type { RunSession } from '../session/session.ts';
+import { perRun } from '../session/scoped.ts';
 
 /** The terminals for which a paused run is playing. */
-const awaited = new Set<number>();
+const awaitedOf = perRun(() => new Set<number>());
 
 /**
  * Plays a paused run until the terminal waits for the user, and then pauses it again. If the user
  * plays or pauses meanwhile, that choice stands.
  */
-export function playUntilWaiting(terminal: number): void {
-  const { transport, generation } = runStore.getState();
-  if (awaited.size > 0) return void awaited.add(terminal);
+export function playUntilWaiting(session: RunSession, terminal: number): void {
+  const { transport } = session.state;
+  if (awaitedOf(session).size > 0) return void awaitedOf(session).add(terminal);
   if (transport.playing) return;
   // The steps of a lab wait for syncs and failovers, which end after the prompt has returned.
-  if (layoutOf() === 'workbench') return void askHost('transport.play', null);
-  awaited.add(terminal);
-  const wasSteered = watchPlaybackControl();
-  const unsubscribe = runStore.subscribe((run, before) => {
+  if (layoutOf(lessonStore.get(session.workspace)) === 'workbench')
+    return void session.ask('transport.play', null);
+  awaitedOf(session).add(terminal);
+  const wasSteered = watchPlaybackControl(session.workspace);
+  const unsubscribe = session.subscribe((run, before) => {
     const { playing, nowUs } = run.transport;
-    const isCancelled =
-      wasSteered() || run.generation !== generation || (before.transport.playing && !playing);
+    const isCancelled = wasSteered() || run.isClosed || (before.transport.playing && !playing);
     const hasPlayed = before.transport.playing && nowUs > before.transport.nowUs;
-    if (!isCancelled && !(hasPlayed && [...awaited].every(isWaiting))) return;
+    if (
+      !isCancelled &&
+      !(hasPlayed && [...awaitedOf(session)].every((terminal) => isWaiting(session, terminal)))
+    )
+      return;
     unsubscribe();
-    awaited.clear();
-    if (!isCancelled) void askHost('transport.pause', null);
+    awaitedOf(session).clear();
+    if (!isCancelled) void session.ask('transport.pause', null);
   });
-  void askHost('transport.play', null);
+  void session.ask('transport.play', null);
 }
 
-function isWaiting(terminal: number): boolean {
-  if (terminalStore.getState().sent.some((one) => one.terminal === terminal)) return false;
-  const view = findView(terminal);
+function isWaiting(session: RunSession, terminal: number): boolean {
+  if (terminalStore.get(session).sent.some((one) => one.terminal === terminal)) return false;
+  const view = findView(session, terminal);
   if (view === undefined || view.isEndless || view.editing !== null) return true;
-  const machine = runStore.getState().summary?.lab?.machines[view.machine];
+  const machine = session.state.summary?.lab?.machines[view.machine];
   return view.reader !== 'none' || machine?.state === 'off';
 }

@@ -35,6 +35,7 @@ import {
   type TestColumn,
   type Test,
 } from './test.ts';
+import type { Workspace } from '../session/session.ts';
 
 /**
  * Returns the first column and its failures, or no table if the run is too large.
@@ -122,11 +123,17 @@ export function tryFix(
 }
 
 /** @returns the reason why the setting cannot be applied, or null */
-export async function trySetting(test: Test, setting: string): Promise<RequestError | null> {
+export async function trySetting(
+  workspace: Workspace,
+  test: Test,
+  setting: string,
+): Promise<RequestError | null> {
   const base = test.columns[0]?.run;
   if (base === undefined) return null;
   const server = serverIn(setting)?.name;
-  const setup = server ? await withoutLacking(withServer(base.setup, server)) : base.setup;
+  const setup = server
+    ? await withoutLacking(workspace, withServer(base.setup, server))
+    : base.setup;
   const changed = reading(() => withSettings({ ...base, setup }, setting));
   if (changed.ok) tryChange(test, setting, { ...base, ...changed.value });
   return changed.ok ? null : changed.error;

@@ -15,7 +15,7 @@ import type { DomainFailure, ResilienceReport } from '../../../model/protocol/Re
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import type { SetupObstacle } from '../../../model/protocol/SetupObstacle.ts';
 import type { NodeSummary } from '../../../model/protocol/Summary.ts';
-import { runStore } from '../run.ts';
+import type { Workspace } from '../session/session.ts';
 
 /** The deployment as it is configured, or with a fix or another setting. */
 export interface TestColumn {
@@ -84,8 +84,8 @@ export function publishTest(): void {
   testStore.setState(({ version }) => ({ version: version + 1 }));
 }
 
-export function showTest(test: Test): void {
-  const shownAt = runStore.getState().visitId;
+export function showTest(workspace: Workspace, test: Test): void {
+  const shownAt = workspace.session.state.visitId;
   testStore.setState({ test, shownAt, ...(test.source && { ofFiles: test }) });
 }
 

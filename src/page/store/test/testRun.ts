@@ -12,9 +12,10 @@ import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { newBackgroundLink, NO_WORKER } from '../link/backgroundHost.ts';
 import { requestWhatIfs } from '../link/requestWhatIfs.ts';
 import { opensAtUs, presentDeployment } from '../manyRuns/manyRuns.ts';
-import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+import { historyKeyOf, type RunState } from '../run.ts';
 import { addFoundFailures, tableOf } from './table.ts';
 import { deploymentOf, publishTest, showTest, testStore, type Test } from './test.ts';
+import type { Workspace } from '../session/session.ts';
 
 /** The run advances a little whenever one page replaces another. */
 const CURRENT_US = 2_000_000;
@@ -27,14 +28,14 @@ export function testOfVisit(visitId: string): Test | undefined {
 }
 
 /** Keeps the test if the open run has not changed since, returns to the test that has opened that run, or else tests it. */
-export async function prepareTest(): Promise<void> {
+export async function prepareTest(workspace: Workspace): Promise<void> {
   const { test, shownAt } = testStore.getState();
-  const run = runStore.getState();
+  const run = workspace.session.state;
   const opener = openers.get(run.visitId);
   const isCurrent = test !== null && (opener === test || !isOutdated(test, run));
-  if (isCurrent && (shownAt === run.visitId || shownAt === '')) showTest(test);
-  else if (opener !== undefined) showTest(opener);
-  else await testOpenRun();
+  if (isCurrent && (shownAt === run.visitId || shownAt === '')) showTest(workspace, test);
+  else if (opener !== undefined) showTest(workspace, opener);
+  else await testOpenRun(workspace);
 }
 
 /** After a fault, the state of a run also changes without a further action. */
@@ -49,13 +50,13 @@ function isOutdated({ checked }: Test, run: RunState): boolean {
 }
 
 /** A run with real clients cannot be replayed, so it gets no table. */
-export async function testOpenRun(): Promise<void> {
-  const run = runStore.getState();
+export async function testOpenRun(workspace: Workspace): Promise<void> {
+  const run = workspace.session.state;
   const { setup, transport } = run;
   if (setup === null) return;
-  const position = { setup, inputs: inputsOfBranch(), atUs: Math.floor(transport.nowUs) };
+  const position = { setup, inputs: workspace.session.inputs, atUs: Math.floor(transport.nowUs) };
   testStore.setState({ test: null });
-  const deployed = run.isLive ? null : await presentDeployment(setup);
+  const deployed = run.isLive ? null : await presentDeployment(workspace, setup);
   if (testStore.getState().test !== null) return;
   const test: Test = {
     name: '',
@@ -66,7 +67,7 @@ export async function testOpenRun(): Promise<void> {
       deployed?.ok ? { setup: withTestTraffic(deployed.value), inputs: [], atUs: 0 } : null,
     ),
   };
-  showTest(test);
+  showTest(workspace, test);
 }
 
 /**
@@ -74,7 +75,7 @@ export async function testOpenRun(): Promise<void> {
  *
  * @returns a function that stops the check
  */
-export function checkResilience(test: Test): () => void {
+export function checkResilience(workspace: Workspace, test: Test): () => void {
   const { checked } = test;
   if (checked === undefined || finished.has(test)) return () => {};
   let isWanted = true;
@@ -85,11 +86,11 @@ export function checkResilience(test: Test): () => void {
   };
   const resilience = (report: ResilienceReport): void => show(ok(report));
   const isLarge = tooLargeToTry(checked.setup.processes.length) !== null;
-  const needsHost = checked.historyKey !== undefined && (runStore.getState().isLive || isLarge);
+  const needsHost = checked.historyKey !== undefined && (workspace.session.state.isLive || isLarge);
   const link = needsHost ? null : newBackgroundLink(() => {}, { resilience });
   const { setup, inputs, atUs } = checked;
   const answer = needsHost
-    ? requestWhatIfs('resilience', resilience)
+    ? requestWhatIfs(workspace.session, 'resilience', resilience)
     : (link?.ask('run.resilience', { setup, inputs, atUs }) ?? Promise.resolve(NO_WORKER));
   void answer.then((ended) => {
     if (!ended.ok) show(ended);
@@ -105,50 +106,70 @@ export function checkResilience(test: Test): () => void {
 const finished = new WeakSet<Test>();
 
 /** Opens a run in the playground, from which the user can return to this test. */
-export async function openTestedRun(test: Test, run: RunPosition): Promise<boolean> {
-  const isOpen = await openRunOf(test, run);
+export async function openTestedRun(
+  workspace: Workspace,
+  test: Test,
+  run: RunPosition,
+): Promise<boolean> {
+  const isOpen = await openRunOf(workspace, test, run);
   if (isOpen) openDialog(null);
   return isOpen;
 }
 
 /** Makes the user's deployment the open run behind Test, unless that would end work of theirs. */
-export async function openDeployment(test: Test): Promise<void> {
-  const open = runStore.getState();
+export async function openDeployment(workspace: Workspace, test: Test): Promise<void> {
+  const open = workspace.session.state;
   const run = deploymentOf(test);
   const isInUse =
-    open.isLive || isLessonOpen(lessonStore.getState()) || inputsOfBranch().length > 0;
+    open.isLive || isLessonOpen(lessonStore.get(workspace)) || workspace.session.inputs.length > 0;
   if (run && test.name !== '' && !isInUse && openers.get(open.visitId) !== test)
-    await (opening = openRunOf(test, run));
+    await (opening = openRunOf(workspace, test, run));
 }
 
 let opening: Promise<unknown> = Promise.resolve();
 
 /** Leaves Test for the deployment. A large one takes seconds to start, so it is not opened a second time. */
-export async function showDeployment(test: Test, run: RunPosition): Promise<void> {
+export async function showDeployment(
+  workspace: Workspace,
+  test: Test,
+  run: RunPosition,
+): Promise<void> {
   await opening;
-  if (openers.get(runStore.getState().visitId) === test) openDialog(null);
-  else await openTestedRun(test, run);
+  if (openers.get(workspace.session.state.visitId) === test) openDialog(null);
+  else await openTestedRun(workspace, test, run);
 }
 
-async function openRunOf(test: Test, { setup, inputs, atUs }: RunPosition): Promise<boolean> {
-  if (!(await openRun(setup, inputs, atUs))) return false;
-  openers.set(runStore.getState().visitId, test);
+async function openRunOf(
+  workspace: Workspace,
+  test: Test,
+  { setup, inputs, atUs }: RunPosition,
+): Promise<boolean> {
+  if (!(await openRun(workspace, setup, inputs, atUs))) return false;
+  openers.set(workspace.session.state.visitId, test);
   publishTest();
   return true;
 }
 
 /** Applies a failure of the resilience check: to the open run if that was checked, and otherwise to a new one. */
-export async function runFailure(test: Test, faults: readonly WorldInput[]): Promise<void> {
+export async function runFailure(
+  workspace: Workspace,
+  test: Test,
+  faults: readonly WorldInput[],
+): Promise<void> {
   const { checked, report } = test;
   if (checked === undefined || !report?.ok) return;
-  const open = runStore.getState();
+  const open = workspace.session.state;
   if (open.isLive || checked.historyKey === historyKeyOf(open)) {
     openDialog(null);
-    await giveTogether(faults);
+    await giveTogether(workspace.session, faults);
     return;
   }
   const faultUs = report.value.atUs;
   const past = checked.inputs.filter(({ atUs }) => atUs <= checked.atUs);
   const inputs = [...past, ...faults.map((input) => ({ atUs: faultUs, input }))];
-  await openTestedRun(test, { setup: checked.setup, inputs, atUs: opensAtUs({ faultUs }) });
+  await openTestedRun(workspace, test, {
+    setup: checked.setup,
+    inputs,
+    atUs: opensAtUs({ faultUs }),
+  });
 }

@@ -3,15 +3,16 @@
  * playback clock. While the user drags it, `atUs` holds the target time and the simulation seeks to
  * that time. `hoverAtUs` is only a visual hint.
  */
-import { createStore } from 'zustand/vanilla';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
 
 export interface CursorState {
   readonly atUs: number | null;
   readonly hoverAtUs: number | null;
 }
 
-export const cursorStore = createStore<CursorState>()(() => ({ atUs: null, hoverAtUs: null }));
+export const cursorStore = createRunStore<CursorState>(() => ({ atUs: null, hoverAtUs: null }));
 
-export function hoverTime(hoverAtUs: number | null): void {
-  cursorStore.setState({ hoverAtUs });
+export function hoverTime(session: RunSession, hoverAtUs: number | null): void {
+  cursorStore.set(session, { hoverAtUs });
 }

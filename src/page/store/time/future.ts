@@ -1,9 +1,10 @@
 /**
  * The result of a what-if simulation, which the timeline shows to the right of the current time.
  */
-import { createStore } from 'zustand/vanilla';
 import type { WhatIfOutcome } from '../../../model/protocol/Diagnosis.ts';
 import type { TraceEvent } from '../../../model/protocol/Trace.ts';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
 
 export interface ShownFuture {
   /** The time at which the what-if simulation started (`atUs`), and its duration (`forUs`). */
@@ -21,8 +22,8 @@ export interface FutureState {
   readonly changes: number;
 }
 
-export const futureStore = createStore<FutureState>()(() => ({ shown: null, changes: 0 }));
+export const futureStore = createRunStore<FutureState>(() => ({ shown: null, changes: 0 }));
 
-export function showFuture(shown: ShownFuture | null): void {
-  futureStore.setState(({ changes }) => ({ shown, changes: changes + 1 }));
+export function showFuture(session: RunSession, shown: ShownFuture | null): void {
+  futureStore.set(session, ({ changes }) => ({ shown, changes: changes + 1 }));
 }

@@ -1,7 +1,7 @@
-import { createStore } from 'zustand/vanilla';
 import type { Moment } from '../../../model/protocol/moments/Moment.ts';
+import { createRunStore } from '../session/scoped.ts';
 
 /** The moments of the open branch up to its head, in order of time. A bridge's run has none. */
-export const momentsStore = createStore<{ readonly moments: readonly Moment[] }>()(() => ({
+export const momentsStore = createRunStore<{ readonly moments: readonly Moment[] }>(() => ({
   moments: [],
 }));

@@ -8,8 +8,7 @@ import { RUN_US_MAX } from '../../../model/protocol/limits.ts';
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import { requestOrNotify, watchPlaybackControl } from '../actions.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { askHost } from '../link/link.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
 
 const SPEED = 4;
 /** Nothing happens during the pauses between the resets of Sentinels. */
@@ -26,16 +25,15 @@ export function chooseOperationSpeed(summary: RunSummary): number {
 }
 
 /** @returns a function that stops watching */
-export function watchOperationSpeed(): () => void {
+export function watchOperationSpeed(session: RunSession): () => void {
   let requested = 1;
   const request = (speed: number): void => {
-    if (speed !== requested) void askHost('transport.hurry', { speed });
+    if (speed !== requested) void session.ask('transport.hurry', { speed });
     requested = speed;
   };
-  const stop = runStore.subscribe(({ summary, isLive, generation }, previous) => {
-    if (generation !== previous.generation) requested = 1;
+  const stop = session.subscribe(({ summary, isLive }, previous) => {
     if (summary === null || summary === previous.summary || isLive) return;
-    request(isLessonOpen(lessonStore.getState()) ? 1 : chooseOperationSpeed(summary));
+    request(isLessonOpen(lessonStore.get(session.workspace)) ? 1 : chooseOperationSpeed(summary));
   });
   return () => {
     stop();
@@ -44,17 +42,17 @@ export function watchOperationSpeed(): () => void {
 }
 
 /** Runs at full speed until the running operation ends, and plays on from there. */
-export async function skipOperation(): Promise<void> {
-  const { transport, generation, summary } = runStore.getState();
+export async function skipOperation(session: RunSession): Promise<void> {
+  const { transport, summary } = session.state;
   const id = listPendingOperations(summary)[0]?.id;
   const atMostUs = Math.min(transport.nowUs + SKIP_US_MAX, RUN_US_MAX);
   const until = { kind: 'traceEvent', eventKinds: ['operation.ended'], atMostUs } as const;
-  if (!(await requestOrNotify('transport.runUntil', until)).ok) return;
-  const wasSteered = watchPlaybackControl();
-  const stop = runStore.subscribe((run) => {
-    if (run.generation !== generation || wasSteered()) return stop();
+  if (!(await requestOrNotify(session, 'transport.runUntil', until)).ok) return;
+  const wasSteered = watchPlaybackControl(session.workspace);
+  const stop = session.subscribe((run) => {
+    if (wasSteered()) return stop();
     if (listPendingOperations(run.summary)[0]?.id === id) return;
     stop();
-    void requestOrNotify('transport.play', null);
+    void requestOrNotify(session, 'transport.play', null);
   });
 }

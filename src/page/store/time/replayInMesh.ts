@@ -2,6 +2,7 @@ import type { FailoverPhases } from '../../../model/protocol/failover/Failover.t
 import { requestOrNotify } from '../actions.ts';
 import { showCentreTab } from '../layout.ts';
 import { selectNode } from '../selection.ts';
+import type { RunSession } from '../session/session.ts';
 
 const LEAD_US = 1_000;
 
@@ -12,9 +13,9 @@ export function beforeFirstSuspicionUs(failover: FailoverPhases): number | null 
 }
 
 /** Opens the mesh with nothing selected, and pauses the run at that time, so that the user can step from there. */
-export async function replayInMesh(tab: string, atUs: number): Promise<void> {
-  selectNode(null);
-  showCentreTab(tab);
-  await requestOrNotify('transport.pause', null);
-  await requestOrNotify('transport.seek', { atUs });
+export async function replayInMesh(session: RunSession, tab: string, atUs: number): Promise<void> {
+  selectNode(session, null);
+  showCentreTab(session, tab);
+  await requestOrNotify(session, 'transport.pause', null);
+  await requestOrNotify(session, 'transport.seek', { atUs });
 }

@@ -4,8 +4,7 @@
  */
 import { FrameHeader } from '../../../model/protocol/Frame.ts';
 import { cursorStore } from './cursor.ts';
-import { frames } from '../link/link.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
 
 export interface RunClock {
   /** The run's current time. */
@@ -16,10 +15,10 @@ export interface RunClock {
   readonly cursorUs: number;
 }
 
-export function runClock(): RunClock {
-  const { transport } = runStore.getState();
-  const header = frames.latest?.header;
+export function runClock(session: RunSession): RunClock {
+  const { transport } = session.state;
+  const header = session.frames.latest?.header;
   const nowUs = header?.[FrameHeader.nowUs] ?? transport.nowUs;
   const headUs = Math.max(nowUs, header?.[FrameHeader.headUs] ?? 0, transport.headUs);
-  return { nowUs, headUs, cursorUs: cursorStore.getState().atUs ?? nowUs };
+  return { nowUs, headUs, cursorUs: cursorStore.get(session).atUs ?? nowUs };
 }

@@ -6,7 +6,7 @@ import { RUN_US_MAX } from '../../../model/protocol/limits.ts';
 import type { TraceKind } from '../../../model/protocol/Trace.ts';
 import { requestOrNotify } from '../actions.ts';
 import { notify } from '../notices.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
 
 /**
  * The maximum time to wait for the event, as a multiple of the node timeout. Elections are retried
@@ -16,20 +16,23 @@ const TIMEOUTS = 10;
 const LEAST_US = 60_000_000;
 const REDIS_TIMEOUT_MS = 15_000;
 
-export async function runUntilNext(...eventKinds: readonly TraceKind[]): Promise<void> {
-  const { setup, transport, generation } = runStore.getState();
+export async function runUntilNext(
+  session: RunSession,
+  ...eventKinds: readonly TraceKind[]
+): Promise<void> {
+  const { setup, transport } = session.state;
   const timeoutMs = Number(setup?.config['cluster-node-timeout'] ?? REDIS_TIMEOUT_MS);
   const limitUs = LEAST_US + TIMEOUTS * timeoutMs * 1_000;
   const atMostUs = Math.min(transport.nowUs + limitUs, RUN_US_MAX);
   const until = { kind: 'traceEvent', eventKinds, atMostUs } as const;
-  if (!(await requestOrNotify('transport.runUntil', until)).ok) return;
+  if (!(await requestOrNotify(session, 'transport.runUntil', until)).ok) return;
   let hasBegun = false;
-  const stop = runStore.subscribe((run) => {
+  const stop = session.subscribe((run) => {
     const { playing, nowUs } = run.transport;
     hasBegun ||= playing;
-    if (run.generation === generation && (playing || !hasBegun)) return;
+    if (playing || !hasBegun) return;
     stop();
-    if (run.generation === generation && nowUs >= atMostUs)
+    if (nowUs >= atMostUs)
       notify('untilNone', 'info', { seconds: Math.round(limitUs / 1_000_000) });
   });
 }

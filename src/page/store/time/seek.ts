@@ -4,48 +4,49 @@
  */
 import { requestOrNotify } from '../actions.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { askHost } from '../link/link.ts';
 import { cursorStore } from './cursor.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
+import { perRun } from '../session/scoped.ts';
 
-let wantedUs: number | null = null;
-let isSeeking = false;
+const seekingOf = perRun(() => ({ wantedUs: null as number | null, isSeeking: false }));
 
-export function seek(atUs: number): void {
-  wantedUs = Math.max(0, Math.round(atUs));
-  cursorStore.setState({ atUs: wantedUs });
-  if (!isSeeking) void run();
+export function seek(session: RunSession, atUs: number): void {
+  const seeking = seekingOf(session);
+  seeking.wantedUs = Math.max(0, Math.round(atUs));
+  cursorStore.set(session, { atUs: seeking.wantedUs });
+  if (!seeking.isSeeking) void run(session);
 }
 
 /** Ends a drag, so that the cursor follows the playback clock again. */
-export function endSeek(): void {
-  if (!isSeeking) cursorStore.setState({ atUs: null });
+export function endSeek(session: RunSession): void {
+  if (!seekingOf(session).isSeeking) cursorStore.set(session, { atUs: null });
 }
 
 /** Whether a seek is in progress that the user may cancel. A lesson depends on its seeks. */
-export function canCancelSeek(): boolean {
-  const { transport } = runStore.getState();
-  return transport.seek?.canCancel === true && !isLessonOpen(lessonStore.getState());
+export function canCancelSeek(session: RunSession): boolean {
+  const { transport } = session.state;
+  return transport.seek?.canCancel === true && !isLessonOpen(lessonStore.get(session.workspace));
 }
 
 /** Stops the seek in progress, and pauses at the time that it has reached. */
-export function cancelSeek(): void {
-  wantedUs = null;
-  cursorStore.setState({ atUs: null });
-  void requestOrNotify('transport.pause', null);
+export function cancelSeek(session: RunSession): void {
+  seekingOf(session).wantedUs = null;
+  cursorStore.set(session, { atUs: null });
+  void requestOrNotify(session, 'transport.pause', null);
 }
 
-async function run(): Promise<void> {
-  isSeeking = true;
-  let last = runStore.getState().transport.nowUs;
+async function run(session: RunSession): Promise<void> {
+  const seeking = seekingOf(session);
+  seeking.isSeeking = true;
+  let last = session.state.transport.nowUs;
   try {
-    while (wantedUs !== null) {
-      last = wantedUs;
-      wantedUs = null;
-      await askHost('transport.seek', { atUs: last });
+    while (seeking.wantedUs !== null) {
+      last = seeking.wantedUs;
+      seeking.wantedUs = null;
+      await session.ask('transport.seek', { atUs: last });
     }
   } finally {
-    isSeeking = false;
+    seeking.isSeeking = false;
   }
-  if (cursorStore.getState().atUs === last) cursorStore.setState({ atUs: null });
+  if (cursorStore.get(session).atUs === last) cursorStore.set(session, { atUs: null });
 }

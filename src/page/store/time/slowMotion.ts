@@ -5,8 +5,6 @@
  * off permanently.
  */
 import { isUserFault } from '../../../model/protocol/isUserFault.ts';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import {
   planSlowSegments,
   shortened,
@@ -15,13 +13,15 @@ import {
 } from '../../../content/lessons/slowSegments.ts';
 import type { Claim } from '../../../model/protocol/claims/Claim.ts';
 import { behaviourOf } from '../behaviourOf.ts';
-import { askHost } from '../link/link.ts';
 import { recallOneOf, remember } from '../remembered.ts';
-import { runStore, type RunState } from '../run.ts';
+import type { RunState } from '../run.ts';
 import { isMotionReduced } from '../settings.ts';
 import { resumeFromNow } from './toNow.ts';
 import { traceStore, type TraceState } from '../trace.ts';
 import { watchPlaybackControl } from '../actions.ts';
+import type { Workspace } from '../session/session.ts';
+import { createWorkspaceStore, perWorkspace } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 const SLOWING = ['first', 'always', 'never'] as const;
 
@@ -38,7 +38,7 @@ export interface SlowMotionState {
   readonly keyFrames: readonly number[];
 }
 
-export const slowMotionStore = createStore<SlowMotionState>()(() => ({
+export const slowMotionStore = createWorkspaceStore<SlowMotionState>(() => ({
   slows: recallOneOf('slowMotion', SLOWING, 'first'),
   wasShown: false,
   segments: [],
@@ -46,7 +46,7 @@ export const slowMotionStore = createStore<SlowMotionState>()(() => ({
 }));
 
 export function useSlowMotion<T>(select: (state: SlowMotionState) => T): T {
-  return useStore(slowMotionStore, select);
+  return useScopedStore(slowMotionStore, select);
 }
 
 /** Whether the next failover will be slowed down. */
@@ -54,11 +54,11 @@ export function isArmed({ slows, wasShown }: SlowMotionState): boolean {
   return slows === 'always' || (slows === 'first' && !wasShown);
 }
 
-export function setSlowing(isOn: boolean): void {
+export function setSlowing(workspace: Workspace, isOn: boolean): void {
   const slows = isOn ? 'always' : 'never';
   remember('slowMotion', slows);
-  slowMotionStore.setState({ slows });
-  if (!isOn) void endSlowMotion();
+  slowMotionStore.set(workspace, { slows });
+  if (!isOn) void endSlowMotion(workspace);
 }
 
 /**
@@ -83,34 +83,41 @@ const REST_S = 2;
 /** The most screen time, in seconds, for a slow motion that the user has not asked for. */
 const FIRST_S_MAX = 12;
 
-/**
- * Sequence number of the latest request to simulate ahead for a failover. The results of earlier
- * requests are discarded.
- */
-let lastPlan = 0;
-let plannedAt = '';
-/** The times of the moments in the segments that were planned last. */
-let momentsUs: readonly number[] = [];
-/** Whether the segments were planned before the latest fault, which may prevent their failover. */
-let isOutdated = false;
-/**
- * Whether a seek between slow-motion segments is in progress. The simulation worker reports no
- * active segment during the seek, although slow motion has not ended.
- */
-let isPassing = false;
+const plansOf = perWorkspace(() => ({
+  /**
+   * Sequence number of the latest request to simulate ahead for a failover. The results of earlier
+   * requests are discarded.
+   */
+  lastPlan: 0,
+  plannedAt: '',
+  /** The times of the moments in the segments that were planned last. */
+  momentsUs: [] as readonly number[],
+  /** Whether the segments were planned before the latest fault, which may prevent their failover. */
+  isOutdated: false,
+  /**
+   * Whether a seek between slow-motion segments is in progress. The simulation worker reports no
+   * active segment during the seek, although slow motion has not ended.
+   */
+  isPassing: false,
+}));
 
 /** Seeks to `atUs` and plays the given slow-motion segments from there. */
-export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Promise<void> {
-  slowMotionStore.setState({ segments: legs, keyFrames: [] });
-  const wasSteered = watchPlaybackControl();
-  plannedAt = branchKeyOf(runStore.getState());
-  isPassing = true;
+export async function playFrom(
+  workspace: Workspace,
+  atUs: number,
+  legs: readonly SlowSegment[],
+): Promise<void> {
+  const plans = plansOf(workspace);
+  slowMotionStore.set(workspace, { segments: legs, keyFrames: [] });
+  const wasSteered = watchPlaybackControl(workspace);
+  plans.plannedAt = branchKeyOf(workspace.session.state);
+  plans.isPassing = true;
   try {
-    await askHost('transport.seek', { atUs });
-    if (wasSteered()) slowMotionStore.setState({ segments: [] });
-    else await askHost('transport.glide', { legs, stops: false });
+    await workspace.ask('transport.seek', { atUs });
+    if (wasSteered()) slowMotionStore.set(workspace, { segments: [] });
+    else await workspace.ask('transport.glide', { legs, stops: false });
   } finally {
-    isPassing = false;
+    plans.isPassing = false;
   }
 }
 
@@ -121,9 +128,9 @@ export async function playFrom(atUs: number, legs: readonly SlowSegment[]): Prom
 const JUST_NOW_US = 1_000_000;
 
 /** @returns a function that stops watching */
-export function watchForFailovers(): () => void {
-  const { nowUs } = runStore.getState().transport;
-  const { events } = traceStore.getState().list;
+export function watchForFailovers(workspace: Workspace): () => void {
+  const { nowUs } = workspace.session.state.transport;
+  const { events } = traceStore.get(workspace.session).list;
   let seen = events.findLast(({ atUs }) => atUs < nowUs - JUST_NOW_US)?.seq ?? -1;
   const look = ({ list }: Pick<TraceState, 'list'>): void => {
     const fresh = list.events.slice(list.events.findLastIndex(({ seq }) => seq <= seen) + 1);
@@ -131,11 +138,14 @@ export function watchForFailovers(): () => void {
     // A rollout has many steps, which the user follows at normal speed.
     const fault = fresh.find((event) => isUserFault(event) && !/rollout|drain/.test(event.kind));
     if (fault === undefined) return;
-    isOutdated = slowMotionStore.getState().segments.length > 0;
-    if (isWatched()) void slowDown();
+    plansOf(workspace).isOutdated = slowMotionStore.get(workspace).segments.length > 0;
+    if (isWatched(workspace)) void slowDown(workspace);
   };
-  look(traceStore.getState());
-  const stops = [traceStore.subscribe(look), runStore.subscribe(follow)];
+  look(traceStore.get(workspace.session));
+  const stops = [
+    workspace.follow(traceStore.of, look),
+    workspace.subscribe((run, previous) => follow(workspace, run, previous)),
+  ];
   return () => stops.forEach((stop) => stop());
 }
 
@@ -143,71 +153,73 @@ export function watchForFailovers(): () => void {
  * Whether slow motion may start. It must not interfere if the user has chosen a speed, rewound or
  * is stepping.
  */
-function isWatched(): boolean {
-  const { transport, isLive, setup } = runStore.getState();
+function isWatched(workspace: Workspace): boolean {
+  const { transport, isLive, setup } = workspace.session.state;
   const isFree = transport.playing && (transport.speed === 1 || transport.legsLeft > 0);
   const isNow = transport.headUs - transport.nowUs < 100_000;
   const isSmall = (setup?.processes.length ?? Infinity) <= SLOWED_NODES_MAX;
-  if (!behaviourOf(setup).slowsByDefault && slowMotionStore.getState().slows !== 'always')
+  if (!behaviourOf(setup).slowsByDefault && slowMotionStore.get(workspace).slows !== 'always')
     return false;
-  return !isLive && isFree && isNow && isSmall && isArmed(slowMotionStore.getState());
+  return !isLive && isFree && isNow && isSmall && isArmed(slowMotionStore.get(workspace));
 }
 
-async function slowDown(): Promise<void> {
-  const place = branchKeyOf(runStore.getState());
-  plannedAt = place;
-  const plan = ++lastPlan;
-  const wasSteered = watchPlaybackControl();
+async function slowDown(workspace: Workspace): Promise<void> {
+  const plans = plansOf(workspace);
+  const place = branchKeyOf(workspace.session.state);
+  plans.plannedAt = place;
+  const plan = ++plans.lastPlan;
+  const wasSteered = watchPlaybackControl(workspace);
   const waits = [FAILOVER, { event: 'client.recovered' } as const];
-  const ahead = await askHost('run.ahead', { waits, withinUs: WITHIN_US });
-  const run = runStore.getState();
-  if (branchKeyOf(run) !== place || plan !== lastPlan || !ahead.ok) return;
+  const ahead = await workspace.ask('run.ahead', { waits, withinUs: WITHIN_US });
+  const run = workspace.session.state;
+  if (branchKeyOf(run) !== place || plan !== plans.lastPlan || !ahead.ok) return;
   // Stop if the user has used the playback controls in the meantime, because slow motion would
   // resume playback and override a pause.
   if (wasSteered()) return;
-  isOutdated = false;
+  plans.isOutdated = false;
   const [wonUs, writtenUs] = ahead.value.foundUs;
-  if (wonUs === undefined) return endSlowMotion();
+  if (wonUs === undefined) return endSlowMotion(workspace);
   const endUs = writtenUs ?? wonUs + PROPAGATION_US;
   const { nowUs } = run.transport;
   // On a busy computer, the run may have passed the failover. Still frames would leave it paused in the past.
-  if (isMotionReduced() && nowUs >= wonUs) return endSlowMotion();
+  if (isMotionReduced() && nowUs >= wonUs) return endSlowMotion(workspace);
   const latencyUs = run.setup?.network.latencyUs ?? 0;
   const { events, moments = [] } = ahead.value;
   const span = { fromUs: nowUs, untilUs: endUs, events, moments, latencyUs };
   const planned = planSlowSegments(span, REST_S);
-  momentsUs = moments.map(({ atUs }) => atUs).filter((atUs) => atUs > nowUs && atUs < endUs);
-  const isFirst = slowMotionStore.getState().slows === 'first';
+  plans.momentsUs = moments.map(({ atUs }) => atUs).filter((atUs) => atUs > nowUs && atUs < endUs);
+  const isFirst = slowMotionStore.get(workspace).slows === 'first';
   const beats = isFirst ? shortened(planned, FIRST_S_MAX) : planned;
-  const keyFrames = isMotionReduced() ? [...new Set(momentsUs), endUs] : [];
-  slowMotionStore.setState({ segments: beats, keyFrames });
-  if (keyFrames.length > 0) await skipToNextMoment();
-  else await askHost('transport.glide', { legs: beats, stops: false });
+  const keyFrames = isMotionReduced() ? [...new Set(plans.momentsUs), endUs] : [];
+  slowMotionStore.set(workspace, { segments: beats, keyFrames });
+  if (keyFrames.length > 0) await skipToNextMoment(workspace);
+  else await workspace.ask('transport.glide', { legs: beats, stops: false });
 }
 
 /** Continues the slow motion from its next moment, or shows that moment as a still frame. */
-export async function skipToNextMoment(): Promise<void> {
-  const { segments, keyFrames } = slowMotionStore.getState();
+export async function skipToNextMoment(workspace: Workspace): Promise<void> {
+  const { segments, keyFrames } = slowMotionStore.get(workspace);
   const [still, ...later] = keyFrames;
   if (still !== undefined) {
-    slowMotionStore.setState({ keyFrames: later });
-    await askHost('transport.seek', { atUs: still });
+    slowMotionStore.set(workspace, { keyFrames: later });
+    await workspace.ask('transport.seek', { atUs: still });
     return;
   }
-  const { nowUs } = runStore.getState().transport;
-  const atUs = momentsUs.find((one) => one > nowUs) ?? Infinity;
+  const { nowUs } = workspace.session.state.transport;
+  const atUs = plansOf(workspace).momentsUs.find((one) => one > nowUs) ?? Infinity;
   const rest = segments.filter(({ untilUs }) => untilUs > atUs);
-  if (isMotionReduced() || isReplaying({ segments }) || rest.length === 0) return endSlowMotion();
-  await playFrom(atUs, rest);
+  if (isMotionReduced() || isReplaying({ segments }) || rest.length === 0)
+    return endSlowMotion(workspace);
+  await playFrom(workspace, atUs, rest);
 }
 
 /** Ends slow motion and returns to normal playback. */
-export async function endSlowMotion(): Promise<void> {
-  const isReal = isReplaying(slowMotionStore.getState());
-  if (slowMotionStore.getState().segments.length === 0) return;
-  slowMotionStore.setState({ segments: [], keyFrames: [], wasShown: true });
-  if (isReal) await resumeFromNow();
-  else await askHost('transport.glide', { legs: [], stops: false });
+export async function endSlowMotion(workspace: Workspace): Promise<void> {
+  const isReal = isReplaying(slowMotionStore.get(workspace));
+  if (slowMotionStore.get(workspace).segments.length === 0) return;
+  slowMotionStore.set(workspace, { segments: [], keyFrames: [], wasShown: true });
+  if (isReal) await resumeFromNow(workspace.session);
+  else await workspace.ask('transport.glide', { legs: [], stops: false });
 }
 
 /** Whether a failover is being replayed at real speed. */
@@ -229,8 +241,8 @@ function currentSegment(
  * Returns the name of the part of the run (such as a failover phase) that is playing in slow
  * motion, or null at normal speed.
  */
-export function slowSegmentNow(): SlowSegmentName | null {
-  const beat = currentSegment(slowMotionStore.getState(), runStore.getState());
+export function slowSegmentNow(workspace: Workspace): SlowSegmentName | null {
+  const beat = currentSegment(slowMotionStore.get(workspace), workspace.session.state);
   return beat === null || beat.name === 'real' ? null : beat.name;
 }
 
@@ -238,14 +250,16 @@ export function slowSegmentNow(): SlowSegmentName | null {
  * Ends slow motion when the last slow-motion segment has been played, or when the user takes over
  * playback.
  */
-function follow(run: RunState, previous: RunState): void {
-  const { segments, keyFrames } = slowMotionStore.getState();
+function follow(workspace: Workspace, run: RunState, previous: RunState): void {
+  const plans = plansOf(workspace);
+  const { segments, keyFrames } = slowMotionStore.get(workspace);
   if (segments.length === 0) return;
-  const isOther = branchKeyOf(run) !== plannedAt;
-  const isSkipping = isPassing || run.transport.seeking || previous.transport.seeking;
+  const isOther = branchKeyOf(run) !== plans.plannedAt;
+  const isSkipping = plans.isPassing || run.transport.seeking || previous.transport.seeking;
   const isReal = isReplaying({ segments });
   const { legsLeft, playing, nowUs } = run.transport;
-  if (isOutdated && !isReal && !previous.transport.playing && isWatched()) void slowDown();
+  if (plans.isOutdated && !isReal && !previous.transport.playing && isWatched(workspace))
+    void slowDown(workspace);
   // On a busy computer, the run may pass the whole failover before its segments reach the worker.
   const isMissed =
     !isReal &&
@@ -255,11 +269,11 @@ function follow(run: RunState, previous: RunState): void {
   const isPlayed = legsLeft === 0 && (previous.transport.legsLeft > 0 || isMissed);
   const isLeft = isMotionReduced() && !isReal && keyFrames.length === 0 && run.transport.playing;
   if (!isOther && !isLeft && (!isPlayed || isSkipping)) return;
-  if (isReal && !isOther) return void endSlowMotion();
-  slowMotionStore.setState({ segments: [], keyFrames: [], wasShown: true });
+  if (isReal && !isOther) return void endSlowMotion(workspace);
+  slowMotionStore.set(workspace, { segments: [], keyFrames: [], wasShown: true });
 }
 
 /** Returns a key that identifies the open run and the current branch of its history. */
-export function branchKeyOf({ generation, transport }: RunState): string {
-  return `${generation}/${transport.branch}`;
+export function branchKeyOf({ visitId, transport }: RunState): string {
+  return `${visitId}/${transport.branch}`;
 }

@@ -2,12 +2,12 @@
  * Steps through a run. The step unit is remembered and used for subsequent forward and backward
  * steps.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { requestOrNotify } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
 import { recallOneOf, remember } from '../remembered.ts';
-import { runStore } from '../run.ts';
+import type { RunSession, Workspace } from '../session/session.ts';
+import { createWorkspaceStore } from '../session/scoped.ts';
+import { useScopedStore } from '../session/context.ts';
 
 export const STEP_UNITS = ['message', 'tick', 'event'] as const;
 export type StepUnit = (typeof STEP_UNITS)[number];
@@ -18,38 +18,47 @@ export type StepUnit = (typeof STEP_UNITS)[number];
  */
 export const STEP_KEYS = { message: 'M', tick: 'T', event: 'E' } as const;
 
-const unitStore = createStore<{ readonly unit: StepUnit; readonly isStepping: boolean }>()(() => ({
-  isStepping: false,
-  unit: recallOneOf('stepUnit', STEP_UNITS, 'message'),
-}));
+const unitStore = createWorkspaceStore<{ readonly unit: StepUnit; readonly isStepping: boolean }>(
+  () => ({
+    isStepping: false,
+    unit: recallOneOf('stepUnit', STEP_UNITS, 'message'),
+  }),
+  endSteppingOnPlay,
+);
 
 export function useStepUnit(): StepUnit {
-  return useStore(unitStore, ({ unit }) => unit);
+  return useScopedStore(unitStore, ({ unit }) => unit);
 }
 
 /**
  * Whether the user is stepping through the run. It stays true from a step until playback resumes.
  */
 export function useIsStepping(): boolean {
-  return useStore(unitStore, ({ isStepping }) => isStepping);
+  return useScopedStore(unitStore, ({ isStepping }) => isStepping);
 }
 
-runStore.subscribe(({ transport }, previous) => {
-  if (transport.playing && !previous.transport.playing) unitStore.setState({ isStepping: false });
-});
+function endSteppingOnPlay(workspace: Workspace): void {
+  workspace.subscribe(({ transport }, previous) => {
+    if (transport.playing && !previous.transport.playing)
+      unitStore.set(workspace, { isStepping: false });
+  });
+}
 
-export function stepBy(unit: StepUnit): void {
+export function stepBy(session: RunSession, unit: StepUnit): void {
   remember('stepUnit', unit);
-  unitStore.setState({ unit });
-  step(false);
+  unitStore.set(session.workspace, { unit });
+  step(session, false);
 }
 
 /**
  * @param isBack whether to step backwards, to just before the previous step, so that the next
  *   forward step repeats it
  */
-export function step(isBack: boolean): void {
-  cursorStore.setState({ atUs: null });
-  unitStore.setState({ isStepping: true });
-  void requestOrNotify('transport.step', { by: unitStore.getState().unit, back: isBack });
+export function step(session: RunSession, isBack: boolean): void {
+  cursorStore.set(session, { atUs: null });
+  unitStore.set(session.workspace, { isStepping: true });
+  void requestOrNotify(session, 'transport.step', {
+    by: unitStore.get(session.workspace).unit,
+    back: isBack,
+  });
 }

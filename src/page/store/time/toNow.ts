@@ -1,7 +1,8 @@
 import { requestOrNotify, watchPlaybackControl } from '../actions.ts';
 import { cursorStore } from './cursor.ts';
-import { runStore, type RunState } from '../run.ts';
+import type { RunState } from '../run.ts';
 import { seek } from './seek.ts';
+import type { RunSession } from '../session/session.ts';
 
 /**
  * Tolerance for deciding whether the page is rewound. It must be very small, because stepping back
@@ -19,18 +20,18 @@ export function isPast({ transport }: Pick<RunState, 'transport'>): boolean {
  * request is in flight, so in that case the page resumes following it instead of seeking to a fixed
  * time.
  */
-export function toNow(): void {
-  const { isLive, transport } = runStore.getState();
-  if (isLive) void requestOrNotify('transport.play', null);
-  else seek(transport.headUs);
+export function toNow(session: RunSession): void {
+  const { isLive, transport } = session.state;
+  if (isLive) void requestOrNotify(session, 'transport.play', null);
+  else seek(session, transport.headUs);
 }
 
 /** Jumps to the latest time and resumes playback. */
-export async function resumeFromNow(): Promise<void> {
-  const run = runStore.getState();
-  const wasSteered = watchPlaybackControl();
-  cursorStore.setState({ atUs: null });
+export async function resumeFromNow(session: RunSession): Promise<void> {
+  const run = session.state;
+  const wasSteered = watchPlaybackControl(session.workspace);
+  cursorStore.set(session, { atUs: null });
   if (!run.isLive && isPast(run))
-    await requestOrNotify('transport.seek', { atUs: run.transport.headUs });
-  if (!wasSteered()) void requestOrNotify('transport.play', null);
+    await requestOrNotify(session, 'transport.seek', { atUs: run.transport.headUs });
+  if (!wasSteered()) void requestOrNotify(session, 'transport.play', null);
 }

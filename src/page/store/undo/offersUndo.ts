@@ -1,8 +1,8 @@
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { runStore } from '../run.ts';
+import type { RunSession } from '../session/session.ts';
 
 /** A live simulation cannot be rewound, and lessons and challenges control their own runs. */
-export function offersUndo(): boolean {
-  const { isLive, phase } = runStore.getState();
-  return phase === 'running' && !isLive && !isLessonOpen(lessonStore.getState());
+export function offersUndo(session: RunSession): boolean {
+  const { isLive, phase } = session.state;
+  return phase === 'running' && !isLive && !isLessonOpen(lessonStore.get(session.workspace));
 }

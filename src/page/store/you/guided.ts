@@ -1,11 +1,11 @@
 /** The two guides that take over the headline. Their code is loaded when one of them starts. */
-import { createStore } from 'zustand/vanilla';
 import type { LossStory } from '../../../analysis/runs/headline/planLossStory.ts';
 import type {
   Round,
   FirstMinuteStep,
 } from '../../../content/lessons/firstMinute/FirstMinuteStep.ts';
 import type { FreshStart } from '../../../content/lessons/firstMinute/freshStart.ts';
+import { createRunStore } from '../session/scoped.ts';
 
 /** The position in *Follow one write*. The lesson's step is derived from it and the run's state. */
 export interface FirstMinutePosition {
@@ -22,16 +22,16 @@ interface GuidedState {
   readonly position: FirstMinutePosition | null;
   /** Whether a button of the lesson is still taking effect. */
   readonly isBusy: boolean;
-  /** The `generation` of the run in which the lesson last started. */
-  readonly startedIn: number;
+  /** Whether the lesson has been started in this run. */
+  readonly hasStarted: boolean;
   /** The lost write that is being replayed. */
   readonly replay: LossStory | null;
 }
 
-export const guidedStore = createStore<GuidedState>()(() => ({
+export const guidedStore = createRunStore<GuidedState>(() => ({
   lesson: null,
   position: null,
   isBusy: false,
-  startedIn: -1,
+  hasStarted: false,
   replay: null,
 }));

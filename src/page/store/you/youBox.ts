@@ -1,7 +1,8 @@
 /** The state of the picture's command box. The code that sends its commands is loaded on first use. */
-import { createStore } from 'zustand/vanilla';
-import { onTypedCommand } from '../console/onTypedCommand.ts';
-import { inputsOfBranch, runStore } from '../run.ts';
+import { hasTyped, onTypedCommand } from '../console/onTypedCommand.ts';
+import type { RunSession } from '../session/session.ts';
+import { createRunStore } from '../session/scoped.ts';
+import { consoleStore } from '../console/consoleLog.ts';
 
 /** The command that an empty box sends. */
 export const EXAMPLE_WRITE = 'SET name Ada';
@@ -17,17 +18,21 @@ interface YouState {
 
 const EMPTY: YouState = { draft: '', isUsed: false, hasCommand: false };
 
-export const youStore = createStore<YouState>()(() => EMPTY);
+export const youStore = createRunStore<YouState>(
+  (session) => ({ ...EMPTY, hasCommand: hasTyped(consoleStore.get(session)) }),
+  noteTypedCommands,
+);
 
-export function clearYouBox(): void {
-  youStore.setState(EMPTY);
+export function clearYouBox(session: RunSession): void {
+  youStore.set(session, EMPTY);
 }
 
 /** Lets the recipient of a shared run see the sender's commands and their replies. */
-export function showRecordedCommands(): void {
-  if (inputsOfBranch().some(({ input }) => 'console' in input))
-    youStore.setState({ isUsed: true, hasCommand: true });
+export function showRecordedCommands(session: RunSession): void {
+  if (session.inputs.some(({ input }) => 'console' in input))
+    youStore.set(session, { isUsed: true, hasCommand: true });
 }
 
-onTypedCommand(() => youStore.setState({ hasCommand: true }));
-runStore.subscribe(({ generation }, before) => generation !== before.generation && clearYouBox());
+function noteTypedCommands(session: RunSession): void {
+  onTypedCommand(session, () => youStore.set(session, { hasCommand: true }));
+}

@@ -25,6 +25,7 @@ import {
   type ArrangedActions,
   type HeadlineAction,
 } from './arrangeActions.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** Draws the `Action`s among its children as one main button, and at most one other button or menu. */
 export function ActionButtons({ children }: { readonly children: ReactNode }) {
@@ -160,6 +161,7 @@ function MenuItems({ actions }: { readonly actions: readonly HeadlineAction[] })
 
 /** While presenting, a clicker steps through the moments, unless a lesson has used its key. */
 function useClicker(onSelect: (() => void) | null): void {
+  const session = useSession();
   const isPresenting = useIsPresenting();
   const pressMain = useEffectEvent(() => onSelect?.());
   useEffect(() => {
@@ -169,13 +171,13 @@ function useClicker(onSelect: (() => void) | null): void {
       if (layoutStore.getState().dialog !== null || !isPlainKey(event, OWN_PAGE_KEYS)) return;
       event.preventDefault();
       import('./stepByClicker.ts').then(
-        ({ stepByClicker }) => stepByClicker(event.key === 'PageUp', pressMain),
+        ({ stepByClicker }) => stepByClicker(session, event.key === 'PageUp', pressMain),
         () => notify('notLoaded', 'bad'),
       );
     };
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
-  }, [isPresenting]);
+  }, [session, isPresenting]);
 }
 
 const OWN_PAGE_KEYS = 'input, textarea, select, [data-editor], [role="menu"], [role="dialog"]';

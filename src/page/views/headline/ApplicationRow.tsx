@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import { shorten } from '../../../model/base/shorten.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import type { ApplicationSummary } from '../../../model/protocol/Application.ts';
@@ -18,11 +17,11 @@ import { EMBEDDING } from '../../store/embedding.ts';
 import { showWorkbench } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useRun } from '../../store/run.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Action } from './Action.ts';
 import { HeadlineRow, type HeadlineRowProps } from './HeadlineRow.tsx';
 import { upcomingFault, useHeadline } from './useHeadline.ts';
+import { useRun, useScopedStore, useSession } from '../../store/session/context.ts';
 
 /** A longer message would push the picture off a phone's screen. */
 const MESSAGE_CHARS_MAX = 120;
@@ -32,6 +31,7 @@ const MESSAGE_CHARS_MAX = 120;
  * sentences follow only during an outage or a split brain.
  */
 export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const { violation, isReplayed } = useViolation();
@@ -50,7 +50,7 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
           describeViolationCause(t, violation.cause, nameOf),
         ]
       : [];
-  const editorState = useStore(editorHeadlineStore);
+  const editorState = useScopedStore(editorHeadlineStore);
   const isCurrent = editorState === null;
   const ending = useRun(({ summary }) =>
     summary?.application?.finish ? describeResult(t, summary.application) : undefined,
@@ -92,14 +92,14 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
           rank={isUrgent ? 'extra' : 'main'}
           look="strong"
           label={t('requests.replay')}
-          onSelect={() => void replayViolation(violation)}
+          onSelect={() => void replayViolation(session, violation)}
         />
       )}
       {isCurrent && failure.length > 0 && canEdit && (
         <Action
           rank={isUrgent ? 'extra' : 'main'}
           label={t('program.edit')}
-          onSelect={() => showWorkbench('application')}
+          onSelect={() => showWorkbench(session, 'application')}
         />
       )}
       {(!isFinished || isUrgent || isSlow) && children}

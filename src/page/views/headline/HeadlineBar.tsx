@@ -4,15 +4,9 @@ import { worstSingleFailure } from '../../../analysis/runs/headline/predictions.
 import { translateCode, useT } from '../shared/language/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
-import {
-  ACTUAL_STATE,
-  showTimelineDetails,
-  showViewOf,
-  setDrawingPartition,
-  useLayout,
-} from '../../store/layout.ts';
+import { showTimelineDetails, setDrawingPartition, useLayout } from '../../store/layout.ts';
 import { layoutOf, isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
-import { isOutOfService, isClusterRun, useRun } from '../../store/run.ts';
+import { isOutOfService, isClusterRun } from '../../store/run.ts';
 import { isRepair } from '../../../analysis/runs/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { useIsNarrow, useMedia } from '../../ui/useMedia.ts';
@@ -31,7 +25,6 @@ import { DEFAULT_SERVER, SERVER_LABELS } from '../../../model/protocol/servers/s
 import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { isAtFault, replayedTestOf } from '../../store/failedTest.ts';
 import { findPractice } from '../../store/findPractice.ts';
-import { useStore } from 'zustand';
 import { guidedStore } from '../../store/you/guided.ts';
 import { useCanPlot } from '../../store/manyRuns/useCanPlot.ts';
 import { HelpedOffer } from './HelpedOffer.tsx';
@@ -39,6 +32,8 @@ import { Invitation } from './Invitation.tsx';
 import { Replays } from './Replays.tsx';
 import { startLossReplay } from './minute/startGuides.ts';
 import { MinuteOffer } from './minute/MinuteOffer.tsx';
+import { ACTUAL_STATE, showViewOf, useSelection } from '../../store/selection.ts';
+import { useRun, useScopedStore, useSession } from '../../store/session/context.ts';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
 const SharedOpening = lazyComponent(() =>
@@ -101,7 +96,7 @@ export function HeadlineBar() {
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
-  const seenBy = useLayout((layout) => layout.seenBy);
+  const seenBy = useSelection(({ seenBy }) => seenBy);
   const guide = useGuide();
   return (
     <section
@@ -145,13 +140,14 @@ function RunHeadline() {
 
 /** Returns the headline of the running guide, or null. */
 function useGuide(): ReactNode {
-  const story = useStore(guidedStore, ({ replay }) => replay);
-  const isInMinute = useStore(guidedStore, ({ lesson }) => lesson !== null);
+  const story = useScopedStore(guidedStore, ({ replay }) => replay);
+  const isInMinute = useScopedStore(guidedStore, ({ lesson }) => lesson !== null);
   if (story !== null) return <LossReplay story={story} />;
   return isInMinute ? <FirstMinute /> : null;
 }
 
 function Eyes({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const name = useNameOf()(node);
   return (
@@ -159,7 +155,7 @@ function Eyes({ node }: { readonly node: number }) {
       <Action
         rank="main"
         label={t('inspector.lookNormally')}
-        onSelect={() => showViewOf(ACTUAL_STATE)}
+        onSelect={() => showViewOf(session, ACTUAL_STATE)}
       />
     </HeadlineRow>
   );
@@ -182,6 +178,7 @@ function hasEarlyWarning({ lead, support }: PageHeadline): boolean {
 }
 
 function HeadlineSentence() {
+  const session = useSession();
   const t = useT();
   const headline = useHeadline();
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
@@ -214,7 +211,7 @@ function HeadlineSentence() {
   useAim(isWarned || isSlow || isPractice || isQuietReplay ? [] : plainOffers);
   if (isQuietReplay) return <FailedTestHeadline />;
   if (isWarned && !isPractice) return <Warning />;
-  const text = headlineText(t, intro?.text);
+  const text = headlineText(session, t, intro?.text);
   if (isPractice) return <Row {...text} />;
   if (isSlow)
     return (
@@ -258,11 +255,16 @@ function HeadlineSentence() {
 
 /** The player of a phone has no room for the status, which replays a lost write. */
 function LossOffer() {
+  const session = useSession();
   const t = useT();
   const count = useRun((run) => run.summary?.ledger.lost ?? 0);
   if (!useIsNarrow() || count === 0) return null;
   return (
-    <Action rank="extra" label={t('headline.offerWhy', { count })} onSelect={startLossReplay} />
+    <Action
+      rank="extra"
+      label={t('headline.offerWhy', { count })}
+      onSelect={() => startLossReplay(session)}
+    />
   );
 }
 
@@ -291,11 +293,19 @@ const STILL_MS = 400;
  * whatever the headline is describing cannot progress until playback resumes.
  */
 function ContinueButton() {
+  const session = useSession();
   const t = useT();
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
   const hasPlayer = useLesson(layoutOf) !== 'lesson';
   if (!useLasts(isStill, STILL_MS) || hasPlayer) return null;
-  return <Action rank="spare" label={t('topbar.play')} keys="Space" onSelect={togglePlaying} />;
+  return (
+    <Action
+      rank="spare"
+      label={t('topbar.play')}
+      keys="Space"
+      onSelect={() => togglePlaying(session)}
+    />
+  );
 }
 
 interface Intro {

@@ -9,13 +9,13 @@ import {
 } from 'react';
 import { createPortal } from 'react-dom';
 import { layoutOf, useLesson } from '../../store/lesson/lesson.ts';
-import { runStore } from '../../store/run.ts';
 import { BackButton } from '../shared/controls/BackButton.tsx';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './HeadlineBar.module.css';
 import { ActionButtons } from './ActionButtons.tsx';
 import { writeSentences } from './writeSentences.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /**
  * On a phone, the headline's buttons are rendered into this element at the bottom of the screen.
@@ -89,6 +89,7 @@ interface SentencesProps {
 
 /** The headline's text. The measurements of each summary are written directly to the DOM. */
 function Sentences({ lead, text, read }: SentencesProps) {
+  const session = useSession();
   const element = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(
     () => writeSentences(element.current, read?.() ?? text, lead),
@@ -96,10 +97,10 @@ function Sentences({ lead, text, read }: SentencesProps) {
   );
   useEffect(() => {
     if (read === undefined) return undefined;
-    return runStore.subscribe(({ summary }, previous) => {
+    return session.subscribe(({ summary }, previous) => {
       if (summary !== previous.summary) writeSentences(element.current, read(), lead);
     });
-  }, [lead, read]);
+  }, [session, lead, read]);
   return (
     <p
       ref={element}

@@ -1,9 +1,10 @@
 import { GUIDE_FOLDERS } from '../../../model/protocol/guideFolders.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT } from '../shared/language/useT.ts';
+import { useRun } from '../../store/session/context.ts';
 
 const LINK = '\n';
 

@@ -2,8 +2,7 @@ import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts'
 import type { ReactNode } from 'react';
 import { describeMassFailure, type RecoveryAction } from '../../charts/large/massFailure.ts';
 import { useT } from '../shared/language/useT.ts';
-import { frames } from '../../store/link/link.ts';
-import { useRun, type RunState } from '../../store/run.ts';
+import type { RunState } from '../../store/run.ts';
 import { isFullyAvailable } from '../../../analysis/runs/headline/downtime.ts';
 import { findLatestOperation } from '../../../analysis/runs/headline/operationReport.ts';
 import { useLargeCluster, useClusterStatus } from '../shared/largeCluster/largeClusterNow.ts';
@@ -16,16 +15,18 @@ import { HeadlineRow } from './HeadlineRow.tsx';
 import { headlineText } from './headlineText.ts';
 import { RemedySearch } from './RemedySearch.tsx';
 import { Repairs } from './Repairs.tsx';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /**
  * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
  * the normal headline.
  */
 export function LargeHeadline({ children }: { readonly children: ReactNode }) {
+  const session = useSession();
   const t = useT();
   const cluster = useLargeCluster();
   const status = useClusterStatus();
-  const fields = frames.latest?.nodes;
+  const fields = session.frames.latest?.nodes;
   const hasOtherEvent = useRun(hasOngoingEvent);
   const hasRollout = useHeadline().rollout !== null;
   const massFailure =
@@ -82,6 +83,7 @@ interface SentenceProps {
 }
 
 function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
+  const session = useSession();
   const t = useT();
   const current = useHeadline();
   // Suggest no action if a scenario or shared link still has faults or commands scheduled, because
@@ -91,7 +93,7 @@ function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
     headline: { ...current, offers: [] },
     ...(repair && { mass: { repair, label } }),
   };
-  const own = headlineText(t, text);
+  const own = headlineText(session, t, text);
   const stage = [turn, current.lead?.kind === 'outage', current.support?.kind === 'lost'].join();
   const words = { text: own.text, running: { read: own.running?.read ?? (() => own.text), stage } };
   return (

@@ -7,8 +7,11 @@ import type { LoadRemedy } from '../../../model/protocol/LoadRemedy.ts';
 import { applyRemedy } from '../../store/headline/applyRemedy.ts';
 import { addShard, startOperation } from '../../store/operations.ts';
 import { useLoadRemedies } from './useLoadRemedies.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession } from '../../store/session/context.ts';
 
 export function LoadRemedies() {
+  const session = useSession();
   const t = useT();
   const remedies = useLoadRemedies();
   const canAdd = useOffersAdding();
@@ -26,14 +29,14 @@ export function LoadRemedies() {
           rank="control"
           look={isRecommended ? 'strong' : 'plain'}
           consequence={describeLoadEffect(remedy, t)}
-          onSelect={() => applyLoadRemedy(remedy)}
+          onSelect={() => applyLoadRemedy(session, remedy)}
         />
       );
     });
 }
 
-function applyLoadRemedy({ kind, inputs }: LoadRemedy): void {
-  if (kind === 'addShard') void addShard();
-  else if (kind === 'rebalance') void startOperation({ kind });
-  else void applyRemedy({ inputs });
+function applyLoadRemedy(session: RunSession, { kind, inputs }: LoadRemedy): void {
+  if (kind === 'addShard') void addShard(session);
+  else if (kind === 'rebalance') void startOperation(session, { kind });
+  else void applyRemedy(session, { inputs });
 }

@@ -2,20 +2,20 @@ import { choosePlot } from '../../../analysis/runs/experiments/factors/choosePlo
 import { nameFactor } from '../../../text/sentences/manyRuns/describeFactors.ts';
 import { openDialog } from '../../store/layout.ts';
 import { isViewingRun, plotOpenRun, useManyRuns } from '../../store/manyRuns/manyRuns.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { useT } from '../shared/language/useT.ts';
 import { Action } from './Action.ts';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 
 /** Offers to plot a failover or a loss, or to return to the results from which the run was opened. */
 export function PlotActions() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const experiment = useManyRuns((state) => state);
-  const isOpened = useRun(({ generation }) => generation === experiment.openedGeneration);
-  const isViewing = useRun((run) => isViewingRun(run, experiment));
-  const metric = useRun(({ summary }) => summary && choosePlot(summary, inputsOfBranch())?.metric);
-  const setting = useRun(
-    ({ summary }) => summary && choosePlot(summary, inputsOfBranch())?.setting,
-  );
+  const isOpened = useRun(({ visitId }) => visitId === experiment.openedVisit);
+  const isViewing = useRun((run) => isViewingRun(workspace, run, experiment));
+  const metric = useRun(({ summary }) => summary && choosePlot(summary, session.inputs)?.metric);
+  const setting = useRun(({ summary }) => summary && choosePlot(summary, session.inputs)?.setting);
   if (isOpened)
     return (
       <Action
@@ -29,7 +29,7 @@ export function PlotActions() {
     <Action
       rank="extra"
       label={t(`runs.plotOffer_${metric}`, { factor: nameFactor(t, setting) })}
-      onSelect={() => plotOpenRun({ metric, setting })}
+      onSelect={() => plotOpenRun(workspace, { metric, setting })}
     />
   );
 }

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import {
   drawbackOf,
   needsRemedy,
@@ -9,14 +8,14 @@ import type { Diagnosis } from '../../../model/protocol/Diagnosis.ts';
 import { describePassing } from '../../../text/sentences/diagnosis/effectWords.ts';
 import { recoverySearchStore } from '../../store/headline/recoverySearch.ts';
 import { useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
-import { useRun } from '../../store/run.ts';
+import { useRun, useScopedStore } from '../../store/session/context.ts';
 
 /** Says why a problem that needs a remedy has no button for one. */
 export function RemedySearch() {
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
   // The button that waits for the search already says so.
-  const isAwaited = useStore(recoverySearchStore, (search) => search.isAwaited);
+  const isAwaited = useScopedStore(recoverySearchStore, (search) => search.isAwaited);
   const text =
     useIsDiagnosisCurrent() && diagnosis !== null && !isAwaited
       ? describeSearch(diagnosis, t)

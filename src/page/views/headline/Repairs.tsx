@@ -10,12 +10,12 @@ import { describeConsequence } from '../../../text/sentences/diagnosis/effectWor
 import { applyRemedy } from '../../store/headline/applyRemedy.ts';
 import { recoverySearchStore } from '../../store/headline/recoverySearch.ts';
 import { coverSide } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { useConfirmation } from '../whatIf/RemedyButton.tsx';
 import { Action } from './Action.ts';
 import { useAim, useShortcut } from './SuggestionButton.tsx';
 import { useRepairButtons, type LabelledButton, type RepairsProps } from './useRepairButtons.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /**
  * A proposed repair is offered at once, unless it can lose data. The diagnosis adds its remedy and its
@@ -25,14 +25,15 @@ export function Repairs({
   isDiagnosed,
   ...props
 }: RepairsProps & { readonly isDiagnosed: boolean }) {
+  const session = useSession();
   const t = useT();
   const all = useRepairButtons(props).filter(({ does }) => isDiagnosed || 'action' in does);
   const buttons = all.filter(({ isWithheld }) => !isWithheld);
   const isAwaited = buttons.length < all.length;
   useEffect(() => {
-    recoverySearchStore.setState({ isAwaited });
-    return () => recoverySearchStore.setState({ isAwaited: false });
-  }, [isAwaited]);
+    recoverySearchStore.set(session, { isAwaited });
+    return () => recoverySearchStore.set(session, { isAwaited: false });
+  }, [session, isAwaited]);
   useAim(
     buttons.flatMap((button) =>
       'action' in button.does && button.does.nodes.length === 1 && !isWarned(button)
@@ -58,11 +59,12 @@ function isWarned({ prediction, mayLoseData }: LabelledButton): boolean {
 }
 
 function RepairAction({ button }: { readonly button: LabelledButton }) {
+  const session = useSession();
   const t = useT();
   const { does, label, prediction, isRecommended } = button;
   const { request, dialog } = useConfirmation(label, button, () => {
-    if ('remedy' in does) void applyRemedy(does);
-    else void runFault(does.action, does.nodes.length === 0 ? undefined : does.nodes);
+    if ('remedy' in does) void applyRemedy(session, does);
+    else void runFault(session, does.action, does.nodes.length === 0 ? undefined : does.nodes);
   });
   const single =
     'action' in does && does.nodes.length <= 1

@@ -7,12 +7,15 @@ import { useT } from '../shared/language/useT.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../model/protocol/deployment.ts';
 import { openPair } from '../../store/compare/compare.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
-import { inputsOfBranch, runStore, useRun, type RunState } from '../../store/run.ts';
+import type { RunState } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { Action } from './Action.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /** The headline's buttons that compare a rollout with the other kind, and that pause or resume it. */
 export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport }) {
+  const session = useSession();
   const t = useT();
   const isComparable = useRun(canCompare);
   const isInLesson = useLesson(isLessonOpen);
@@ -25,14 +28,14 @@ export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport })
         <Action
           rank="control"
           label={t(`fault.name_${action}`)}
-          onSelect={() => void runFault(action)}
+          onSelect={() => void runFault(session, action)}
         />
       )}
       {isComparable && (
         <Action
           rank="extra"
           label={t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
-          onSelect={() => compare(startedAtUs)}
+          onSelect={() => compare(session, startedAtUs)}
         />
       )}
     </>
@@ -46,9 +49,9 @@ function canCompare({ setup, isLive }: RunState): boolean {
   return preStop === 'none' && (hasSlots(setup) || setup.processes.some(isSentinel));
 }
 
-function compare(startedAtUs: number): void {
-  const { setup } = runStore.getState();
+function compare(session: RunSession, startedAtUs: number): void {
+  const { setup } = session.state;
   if (setup === null) return;
-  const run = withSettingsInSetup({ setup, inputs: inputsOfBranch() });
+  const run = withSettingsInSetup({ setup, inputs: session.inputs });
   openPair([run, withOtherRollout(run, startedAtUs)]);
 }

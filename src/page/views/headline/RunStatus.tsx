@@ -4,16 +4,18 @@ import { formatInteger } from '../../../model/base/formatQuantity.ts';
 import { useT } from '../shared/language/useT.ts';
 import { replayedTestOf } from '../../store/failedTest.ts';
 import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
-import { hasIncident, useRun } from '../../store/run.ts';
+import { hasIncident } from '../../store/run.ts';
 import { showLoss } from '../../store/showLoss.ts';
 import { Tip } from '../../ui/Tip.tsx';
 import styles from './RunStatus.module.css';
 import { startLossReplay } from './minute/startGuides.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 const ICONS = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check };
 
 /** The player's status, which counts the writes that are lost or at risk, and evicted keys. */
 export function RunStatus({ hasTotal = false }: { readonly hasTotal?: boolean }) {
+  const session = useSession();
   const t = useT();
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const isAtRisk = useRun((run) => (run.summary?.ledger.atRisk ?? 0) > 0);
@@ -36,7 +38,7 @@ export function RunStatus({ hasTotal = false }: { readonly hasTotal?: boolean })
           data-tone={tone}
           {...(isButton && {
             type: 'button',
-            onClick: () => (lost > 0 ? startLossReplay() : showLoss()),
+            onClick: () => (lost > 0 ? startLossReplay(session) : showLoss(session)),
           })}
         >
           <Icon size="1.1em" aria-hidden />

@@ -8,6 +8,8 @@ import {
   watchForFailovers,
 } from '../../store/time/slowMotion.ts';
 import { Action } from './Action.ts';
+import type { Workspace } from '../../store/session/session.ts';
+import { useWorkspace } from '../../store/session/context.ts';
 import styles from './HeadlineBar.module.css';
 
 /**
@@ -15,7 +17,8 @@ import styles from './HeadlineBar.module.css';
  * failover starts, if the user has asked for that.
  */
 export function SlowMotionWatch() {
-  useEffect(() => watchForFailovers(), []);
+  const workspace = useWorkspace();
+  useEffect(() => watchForFailovers(workspace), [workspace]);
   return null;
 }
 
@@ -24,8 +27,9 @@ export function SlowMotionWatch() {
  * return to real speed.
  */
 export function SlowMotion() {
+  const workspace = useWorkspace();
   const t = useT();
-  useEffect(() => listenForNext(), []);
+  useEffect(() => listenForNext(workspace), [workspace]);
   const isReal = useSlowMotion(isReplaying);
   return (
     <>
@@ -34,13 +38,13 @@ export function SlowMotion() {
         look="strong"
         label={t('headline.next')}
         keys="PageDown"
-        onSelect={() => void skipToNextMoment()}
+        onSelect={() => void skipToNextMoment(workspace)}
       />
       {!isReal && (
         <Action
           rank="control"
           label={t('headline.realSpeed')}
-          onSelect={() => void endSlowMotion()}
+          onSelect={() => void endSlowMotion(workspace)}
         />
       )}
       <KeyFramesLeft />
@@ -55,11 +59,11 @@ function KeyFramesLeft() {
   return count > 0 && <span className={styles.left}>{t('headline.keyFrames', { count })}</span>;
 }
 
-function listenForNext(): () => void {
+function listenForNext(workspace: Workspace): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'PageDown' || event.defaultPrevented) return;
     event.preventDefault();
-    void skipToNextMoment();
+    void skipToNextMoment(workspace);
   };
   addEventListener('keydown', onKey);
   return () => removeEventListener('keydown', onKey);

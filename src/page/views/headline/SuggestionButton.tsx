@@ -2,30 +2,31 @@
 import { useEffect } from 'react';
 import { useT } from '../shared/language/useT.ts';
 import { showCentreTab } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { targetsOf, suggestFaultOn, useSelection } from '../../store/selection.ts';
 import { FORM_STEPS, type FormStep } from '../../../analysis/runs/headline/formCommands.ts';
 import { formCluster } from '../../store/headline/formCluster.ts';
 import type { Suggestion } from '../../../analysis/runs/headline/suggestions.ts';
 import { formatSuggestion } from '../../../text/sentences/headline/headlineWords.ts';
-import { nameOf } from '../../store/nodeNames.ts';
 import { Action } from './Action.ts';
 import { startLossReplay } from './minute/startGuides.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
+import { namesOf } from '../../store/nodeNames.ts';
 
 /**
  * While no node is selected, makes the keyboard shortcut for a fault (such as K for kill) act on
  * the node that the headline suggests. The first suggested action that has a shortcut is used.
  */
 export function useAim(offers: readonly Suggestion[]): void {
+  const session = useSession();
   const aimed = offers.find(({ action, node }) => node >= 0 && SHORTCUTS[action] !== undefined);
   const node = aimed?.node ?? -1;
   const keys = (aimed && SHORTCUTS[aimed.action]) ?? '';
   useEffect(() => {
     if (node < 0) return undefined;
-    suggestFaultOn(node, keys);
-    return () => suggestFaultOn(-1, '');
-  }, [node, keys]);
+    suggestFaultOn(session, node, keys);
+    return () => suggestFaultOn(session, -1, '');
+  }, [session, node, keys]);
 }
 
 function isFormStep(action: Suggestion['action']): action is FormStep {
@@ -52,16 +53,17 @@ export function useShortcut(offer: Suggestion | null): string | undefined {
 }
 
 export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
+  const session = useSession();
   const t = useT();
   const { action, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const keys = useShortcut(offer);
-  const label = formatSuggestion(offer, lost, { nameOf }, t);
+  const label = formatSuggestion(offer, lost, { nameOf: namesOf(session) }, t);
   const act = (): void => {
-    if (action === 'why') startLossReplay();
-    else if (action === 'openSlot') showCentreTab('slots');
-    else if (isFormStep(action)) void formCluster(action);
-    else void runFault(action, node < 0 ? undefined : [node]);
+    if (action === 'why') startLossReplay(session);
+    else if (action === 'openSlot') showCentreTab(session, 'slots');
+    else if (isFormStep(action)) void formCluster(session, action);
+    else void runFault(session, action, node < 0 ? undefined : [node]);
   };
   return <Action rank="suggested" look="strong" {...{ label, keys }} onSelect={act} />;
 }

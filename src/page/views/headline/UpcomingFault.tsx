@@ -3,8 +3,8 @@ import { useT } from '../shared/language/useT.ts';
 import { describeFactor, describeFault } from '../../../text/sentences/diagnosis/diagnosisWords.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useRun } from '../../store/run.ts';
 import { upcomingFault } from './useHeadline.ts';
+import { useRun } from '../../store/session/context.ts';
 
 /**
  * Names the next recorded fault of a paused run, such as one that was opened from a shared link. A

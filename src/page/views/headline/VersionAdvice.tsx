@@ -8,12 +8,14 @@ import {
 import { Modal } from '../../ui/Modal.tsx';
 import { Action } from './Action.ts';
 import { currentCast } from './cast.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** A button that shows the advice for a problem of mixed server versions. */
 export function VersionAdvice({ warning }: { readonly warning: VersionWarning }) {
+  const session = useSession();
   const t = useT();
   const [isOpen, setOpen] = useState(false);
-  const cast = currentCast();
+  const cast = currentCast(session);
   return (
     <>
       <Action rank="explanation" label={t('headline.advice')} onSelect={() => setOpen(true)} />

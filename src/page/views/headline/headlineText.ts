@@ -7,17 +7,18 @@ import {
 import { currentCast } from './cast.ts';
 import type { HeadlineText } from './HeadlineRow.tsx';
 import { headlineNow } from './useHeadline.ts';
+import type { RunSession } from '../../store/session/session.ts';
 
 /**
  * Returns the open run's headline, with a way to update it if it has measurements.
  *
  * @param event see `formatHeadline`
  */
-export function headlineText(t: T, event?: string): HeadlineText {
+export function headlineText(session: RunSession, t: T, event?: string): HeadlineText {
   const format = (words: T): string =>
     event === undefined
-      ? formatWithPhaseFirst(headlineNow(), currentCast(), words)
-      : formatHeadline(headlineNow(), currentCast(), words, event);
+      ? formatWithPhaseFirst(headlineNow(session), currentCast(session), words)
+      : formatHeadline(headlineNow(session), currentCast(session), words, event);
   const read = (): string => format(t);
   const stage = format(withoutMeasurements(t));
   const text = read();

@@ -2,7 +2,7 @@ import type { TimedInput, WorldInput } from '../../../model/protocol/WorldInput.
 import { useT } from '../shared/language/useT.ts';
 import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
-import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
+import { isClusterRun, type RunState } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
 import {
   NO_HEADLINE,
@@ -15,6 +15,9 @@ import {
   withoutMeasurements,
 } from '../../../text/sentences/headline/headlineWords.ts';
 import { currentCast } from './cast.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { perRun } from '../../store/session/scoped.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 export interface PageHeadline extends Headline {
   /** Whether the run has had no faults yet. */
@@ -26,16 +29,16 @@ export interface PageHeadline extends Headline {
  * measurement changes, such as the length of an outage. `headlineNow` has the latest measurements.
  */
 export function useHeadline(): PageHeadline {
+  const session = useSession();
   const t = useT();
   // These hooks only subscribe to the stores that `headlineNow` reads.
   useNodeFacts();
   useSelection((selection) => selection.node);
-  useRun(({ generation }) => {
-    const headline = headlineNow();
+  useRun(() => {
+    const headline = headlineNow(session);
     const { lead, failover, offers, isUntouched, rollout } = headline;
-    const text = formatHeadline(headline, currentCast(), withoutMeasurements(t));
+    const text = formatHeadline(headline, currentCast(session), withoutMeasurements(t));
     return JSON.stringify([
-      generation,
       lead?.kind,
       failover?.id,
       failover?.outcome,
@@ -47,26 +50,30 @@ export function useHeadline(): PageHeadline {
       text,
     ]);
   });
-  return headlineNow();
+  return headlineNow(session);
 }
 
-let latest: { readonly key: readonly unknown[]; readonly headline: PageHeadline } | null = null;
+const knownOf = perRun(() => ({
+  latest: null as { readonly key: readonly unknown[]; readonly headline: PageHeadline } | null,
+}));
 
 /** Returns the headline of the open run. It is chosen once for each summary. */
-export function headlineNow(): PageHeadline {
-  const run = runStore.getState();
+export function headlineNow(session: RunSession): PageHeadline {
+  const known = knownOf(session);
+  const run = session.state;
   const { summary } = run;
   if (summary === null) return EMPTY_HEADLINE;
-  const nodes = factsOfNow();
-  const selected = selectionStore.getState().node;
+  const nodes = factsOfNow(session);
+  const selected = selectionStore.get(session).node;
   const { given, hasMore } = faultsApplied(run);
   const key = [summary, nodes, selected, given.length, hasMore, run.setup];
-  if (latest?.key.every((part, at) => part === key[at]) === true) return latest.headline;
+  if (known.latest?.key.every((part, at) => part === key[at]) === true)
+    return known.latest.headline;
   const faultKind = faultKindIn(given, summary);
   const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
   const chosen = chooseHeadline({ ...facts, isScripted: hasMore, ...faultKind });
-  latest = { key, headline: { ...chosen, isUntouched: !faultKind.wasBroken } };
-  return latest.headline;
+  known.latest = { key, headline: { ...chosen, isUntouched: !faultKind.wasBroken } };
+  return known.latest.headline;
 }
 
 const EMPTY_HEADLINE: PageHeadline = { ...NO_HEADLINE, isUntouched: false };

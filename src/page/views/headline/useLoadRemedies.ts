@@ -2,7 +2,9 @@ import { useEffect, useState } from 'react';
 import { loadCause } from '../../../analysis/runs/headline/loadCause.ts';
 import type { LoadRemedy } from '../../../model/protocol/LoadRemedy.ts';
 import { requestLoadRemedies } from '../../store/headline/requestLoadRemedies.ts';
-import { historyKeyOf, inputsOfBranch, useRun, type RunState } from '../../store/run.ts';
+import { historyKeyOf, type RunState } from '../../store/run.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /** No test starts while the user is still dragging a slider. */
 const DEBOUNCE_MS = 300;
@@ -10,11 +12,11 @@ const DEBOUNCE_MS = 300;
 const SETTLING_US = 2_500_000;
 
 /** Identifies the problem and the inputs that led to it. It is empty if there is nothing to test. */
-function problemKeyOf(run: RunState): string {
+function problemKeyOf(session: RunSession, run: RunState): string {
   const problem = run.summary?.load.problems[0];
   const { nowUs, seeking } = run.transport;
   if (problem === undefined || run.isLive || seeking) return '';
-  const inputs = inputsOfBranch();
+  const inputs = session.inputs;
   const last = inputs.findLastIndex(({ atUs }) => atUs <= nowUs);
   if (nowUs - (inputs[last]?.atUs ?? -Infinity) < SETTLING_US) return '';
   return [historyKeyOf(run), last, problem.kind, loadCause(problem)].join();
@@ -22,13 +24,14 @@ function problemKeyOf(run: RunState): string {
 
 /** Returns the remedies for the workload's present problem, once they have been tested. */
 export function useLoadRemedies(): readonly LoadRemedy[] {
-  const key = useRun(problemKeyOf);
+  const session = useSession();
+  const key = useRun((run) => problemKeyOf(session, run));
   const [tested, setTested] = useState({ key: '', remedies: [] as readonly LoadRemedy[] });
   useEffect(() => {
     if (key === '') return undefined;
     const tests = new AbortController();
     const timer = setTimeout(() => {
-      void requestLoadRemedies(tests.signal).then((remedies) => {
+      void requestLoadRemedies(session, tests.signal).then((remedies) => {
         if (remedies !== null) setTested({ key, remedies });
       });
     }, DEBOUNCE_MS);
@@ -36,6 +39,6 @@ export function useLoadRemedies(): readonly LoadRemedy[] {
       clearTimeout(timer);
       tests.abort();
     };
-  }, [key]);
+  }, [session, key]);
   return tested.key === key ? tested.remedies : [];
 }

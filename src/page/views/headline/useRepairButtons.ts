@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import type { Headline } from '../../../analysis/runs/headline/headline.ts';
 import {
   repairButtons,
@@ -13,8 +12,8 @@ import { recoverySearchStore } from '../../store/headline/recoverySearch.ts';
 import { canRunWhatIfs } from '../../store/link/requestWhatIfs.ts';
 import { situationNow, useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
-import { nameOf } from '../../store/nodeNames.ts';
-import { runStore, useRun } from '../../store/run.ts';
+import { useRun, useScopedStore, useSession } from '../../store/session/context.ts';
+import { namesOf } from '../../store/nodeNames.ts';
 
 export interface RepairsProps {
   readonly headline: Pick<Headline, 'offers' | 'hazards' | 'versionWarnings'>;
@@ -30,22 +29,28 @@ export interface LabelledButton extends RepairButton {
 
 /** Returns the open run's repair buttons. A lesson has none, because it names its own actions. */
 export function useRepairButtons({ headline, mass }: RepairsProps): readonly LabelledButton[] {
+  const session = useSession();
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
   // This hook renders the buttons again when their predictions stop applying.
   useIsDiagnosisCurrent();
   // A bridge's run can be diagnosed only at its present time.
   const isPast = useRun(({ isLive, transport }) => isLive && !transport.playing);
-  const hasFailed = useStore(recoverySearchStore, (search) => search.hasFailed);
-  const canTest = canRunWhatIfs() && !isPast && !hasFailed;
-  const situation = situationNow(runStore.getState());
+  const hasFailed = useScopedStore(recoverySearchStore, (search) => search.hasFailed);
+  const canTest = canRunWhatIfs(session) && !isPast && !hasFailed;
+  const situation = situationNow(session, session.state);
   if (useLesson(isLessonOpen) || situation === null) return [];
   const labelOf = ({ does }: RepairButton): string =>
     'remedy' in does
-      ? describeRemedy(does.remedy, nameOf, t)
+      ? describeRemedy(does.remedy, namesOf(session), t)
       : mass && does.nodes.length > 1
         ? mass.label
-        : formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, { nameOf }, t);
+        : formatSuggestion(
+            { action: does.action, node: does.nodes[0] ?? -1 },
+            0,
+            { nameOf: namesOf(session) },
+            t,
+          );
   return repairButtons(headline, situation, diagnosis, mass && [mass.repair]).map((button) => ({
     ...button,
     label: labelOf(button),

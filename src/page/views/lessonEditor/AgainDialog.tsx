@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import { useStore } from 'zustand';
 import { formatClock } from '../../../model/base/formatTime.ts';
 import {
   DEFAULT_SERVER,
@@ -12,8 +11,6 @@ import { momentLabel } from '../../../text/sentences/moments/momentLabel.ts';
 import { useBehaviour } from '../../store/behaviourOf.ts';
 import { repeatWith, rewindBefore } from '../../store/lessonEditor/again.ts';
 import { openEditorDialog, useEditor } from '../../store/lessonEditor/editor.ts';
-import { askHost } from '../../store/link/link.ts';
-import { useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
@@ -21,22 +18,25 @@ import { mainSettings, tradeOffOf } from '../shared/labels/mainSettings.ts';
 import { useT } from '../shared/language/useT.ts';
 import styles from './Dialogs.module.css';
 import { ProblemNote } from './ProblemNote.tsx';
+import { useRun, useScopedStore, useSession, useWorkspace } from '../../store/session/context.ts';
 
 const SERVER = 'server';
 
 export function AgainDialog() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { canVarySetup } = useBehaviour();
   const [settings, setSettings] = useState<readonly SettingView[] | null>(null);
   useEffect(() => {
-    void askHost('inspect.settings', null).then((answer) =>
-      setSettings(answer.ok ? mainSettings(answer.value.settings) : []),
-    );
-  }, []);
+    void session
+      .ask('inspect.settings', null)
+      .then((answer) => setSettings(answer.ok ? mainSettings(answer.value.settings) : []));
+  }, [session]);
   return (
     <Modal
       open
-      onClose={() => openEditorDialog(null)}
+      onClose={() => openEditorDialog(workspace, null)}
       title={t('lessonEditor.againTitle')}
       intro={t('lessonEditor.againIntro')}
       closeLabel={t('app.close')}
@@ -49,6 +49,7 @@ export function AgainDialog() {
 }
 
 function ChangeSetting({ settings }: { readonly settings: readonly SettingView[] }) {
+  const workspace = useWorkspace();
   const t = useT();
   const server = useRun(({ setup }) => setup?.server ?? DEFAULT_SERVER);
   const isWorking = useEditor(({ working }) => working > 0);
@@ -64,7 +65,7 @@ function ChangeSetting({ settings }: { readonly settings: readonly SettingView[]
       onSubmit={(event) => {
         event.preventDefault();
         if (value === present || isWorking) return;
-        void repeatWith(setting ? { name, value } : { server: value as ServerName });
+        void repeatWith(workspace, setting ? { name, value } : { server: value as ServerName });
       }}
     >
       <h3>{t('lessonEditor.againSetting')}</h3>
@@ -131,8 +132,9 @@ function ValueField({ setting, value, onChange }: ValueFieldProps) {
 }
 
 function ActDifferently() {
+  const workspace = useWorkspace();
   const t = useT();
-  const moments = useStore(momentsStore, (state) => state.moments);
+  const moments = useScopedStore(momentsStore, (state) => state.moments);
   const actions = moments.filter(({ inputs }) => inputs !== undefined);
   const [chosen, setChosen] = useState(0);
   const action = actions[chosen];
@@ -152,7 +154,9 @@ function ActDifferently() {
             ))}
           </select>
         </label>
-        <Button onClick={() => void rewindBefore(action)}>{t('lessonEditor.rewind')}</Button>
+        <Button onClick={() => void rewindBefore(workspace, action)}>
+          {t('lessonEditor.rewind')}
+        </Button>
       </div>
     </div>
   );

@@ -12,10 +12,12 @@ import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT } from '../shared/language/useT.ts';
+import { useWorkspace } from '../../store/session/context.ts';
 import styles from './EditorBar.module.css';
 
 /** The lesson's title, and what can be done with the whole lesson. */
 export function EditorBar({ lesson }: { readonly lesson: Lesson }) {
+  const workspace = useWorkspace();
   const t = useT();
   const language = useLanguage();
   const draft = useEditor((editor) => editor.draft);
@@ -30,7 +32,9 @@ export function EditorBar({ lesson }: { readonly lesson: Lesson }) {
         placeholder={t('lessonEditor.title')}
         value={lesson.title[language]}
         maxLength={200}
-        onChange={({ target }) => edit((one) => editTitle(one, language, target.value), 'title')}
+        onChange={({ target }) =>
+          edit(workspace, (one) => editTitle(one, language, target.value), 'title')
+        }
       />
       <small className={styles.saved}>{draft && isStored(draft) && t('lessonEditor.saved')}</small>
       {isWorking && <progress className={styles.progress} aria-label={t('lessonEditor.working')} />}
@@ -40,12 +44,16 @@ export function EditorBar({ lesson }: { readonly lesson: Lesson }) {
           icon={<Download size={16} />}
           onClick={() => saveLessonFile(lesson)}
         />
-        <Button onClick={() => void playEdited('preview')}>{t('lessonEditor.preview')}</Button>
-        <Button onClick={() => void playEdited('presentation')}>{t('lessonEditor.present')}</Button>
+        <Button onClick={() => void playEdited(workspace, 'preview')}>
+          {t('lessonEditor.preview')}
+        </Button>
+        <Button onClick={() => void playEdited(workspace, 'presentation')}>
+          {t('lessonEditor.present')}
+        </Button>
         <Button look="strong" onClick={() => openDialog('share')}>
           {t('lessonEditor.share')}
         </Button>
-        <Button onClick={closeEditor}>{t('app.close')}</Button>
+        <Button onClick={() => closeEditor(workspace)}>{t('app.close')}</Button>
       </div>
     </div>
   );

@@ -4,18 +4,20 @@ import { isRemoved } from '../../../model/protocol/deployment.ts';
 import { layoutStore } from '../../store/layout.ts';
 import { currentOutline } from '../../store/lessonEditor/editor.ts';
 import { edit } from '../../store/lessonEditor/edits.ts';
-import { runStore, useRun } from '../../store/run.ts';
 import { onNodeClick, selectionStore, selectNode } from '../../store/selection.ts';
 import { DropItem, DropMenu, DropRule, DropSub } from '../../ui/DropMenu.tsx';
 import { useT } from '../shared/language/useT.ts';
 import { useIsLargeCluster } from '../shared/largeCluster/useIsLargeCluster.ts';
+import type { RunSession, Workspace } from '../../store/session/session.ts';
+import { useRun, useWorkspace } from '../../store/session/context.ts';
 
-function toggle(highlight: Highlight): void {
-  edit((outline) => toggleHighlight(outline, highlight));
+function toggle(workspace: Workspace, highlight: Highlight): void {
+  edit(workspace, (outline) => toggleHighlight(outline, highlight));
 }
 
 /** Lists every node and link, for the keyboard and for links that the picture does not draw. */
 export function HighlightMenu({ highlights }: { readonly highlights: readonly Highlight[] }) {
+  const workspace = useWorkspace();
   const t = useT();
   const nodes = useRun(({ summary }) => summary?.nodes) ?? [];
   const names = nodes.filter((node) => !isRemoved(node)).map(({ name }) => name);
@@ -23,7 +25,7 @@ export function HighlightMenu({ highlights }: { readonly highlights: readonly Hi
     const label = [highlight].flat().join(' – ');
     const isChosen = highlights.some((one) => isSameHighlight(one, highlight));
     return (
-      <DropItem key={label} isChosen={isChosen} onSelect={() => toggle(highlight)}>
+      <DropItem key={label} isChosen={isChosen} onSelect={() => toggle(workspace, highlight)}>
         {label}
       </DropItem>
     );
@@ -48,20 +50,20 @@ export function HighlightMenu({ highlights }: { readonly highlights: readonly Hi
  *
  * @returns a function that stops
  */
-export function highlightClicks(): () => void {
-  const nameOf = (node: number): string => runStore.getState().summary?.nodes[node]?.name ?? '';
+export function highlightClicks(session: RunSession): () => void {
+  const nameOf = (node: number): string => session.state.summary?.nodes[node]?.name ?? '';
   const onClick = (highlight: Highlight): void => {
-    toggle(highlight);
-    const { lesson, at = 0 } = currentOutline() ?? {};
+    toggle(session.workspace, highlight);
+    const { lesson, at = 0 } = currentOutline(session.workspace) ?? {};
     const isOn = lesson?.steps[at]?.highlights?.some((one) => isSameHighlight(one, highlight));
-    if (!isOn || layoutStore.getState().showsMesh) selectNode(null);
+    if (!isOn || layoutStore.getState().showsMesh) selectNode(session, null);
   };
   const stops = [
-    onNodeClick(() => {
-      const { node } = selectionStore.getState();
+    onNodeClick(session.workspace, () => {
+      const { node } = selectionStore.get(session);
       if (node !== null) onClick(nameOf(node));
     }),
-    selectionStore.subscribe(({ node, link }, previous) => {
+    selectionStore.subscribe(session, ({ node, link }, previous) => {
       const isInMesh = layoutStore.getState().showsMesh;
       if (link !== null && link !== previous.link) onClick([nameOf(link[0]), nameOf(link[1])]);
       else if (isInMesh && node !== null && node !== previous.node) onClick(nameOf(node));

@@ -17,6 +17,7 @@ import { useT } from '../shared/language/useT.ts';
 import styles from './Dialogs.module.css';
 import { ProblemNote } from './ProblemNote.tsx';
 import { EMPTY_TEXT, QuestionForm } from './QuestionForm.tsx';
+import { useWorkspace } from '../../store/session/context.ts';
 
 const OWN_QUESTION: Prediction = {
   question: EMPTY_TEXT,
@@ -25,6 +26,7 @@ const OWN_QUESTION: Prediction = {
 
 /** Offers the questions for a step that has none, and otherwise edits its question. */
 export function QuestionDialog({ outline }: { readonly outline: Outline }) {
+  const workspace = useWorkspace();
   const t = useT();
   const { lesson, at } = outline;
   const draftId = useEditor(({ draft }) => draft?.id ?? '');
@@ -37,12 +39,12 @@ export function QuestionDialog({ outline }: { readonly outline: Outline }) {
     unsaved ?? (prediction && { prediction, revealsAfter: Math.max(1, revealing - at) });
   const discard = (): void => {
     setUnsavedQuestion(draftId, outline, null);
-    openEditorDialog(null);
+    openEditorDialog(workspace, null);
   };
   return (
     <Modal
       open
-      onClose={() => openEditorDialog(null)}
+      onClose={() => openEditorDialog(workspace, null)}
       title={t('lessonEditor.questionTitle', { step: at + 1 })}
       closeLabel={t('app.close')}
     >
@@ -83,10 +85,14 @@ function Choices({ outline, onOwn }: { readonly outline: Outline; readonly onOwn
 }
 
 function Offers({ outline }: { readonly outline: Outline }) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const [offers, setOffers] = useState<readonly QuestionOffer[] | null>(null);
-  useEffect(() => void listQuestions(outline).then(setOffers, () => setOffers([])), [outline]);
+  useEffect(
+    () => void listQuestions(workspace, outline).then(setOffers, () => setOffers([])),
+    [workspace, outline],
+  );
   return (
     <>
       <h3>{t('lessonEditor.offered')}</h3>
@@ -100,7 +106,7 @@ function Offers({ outline }: { readonly outline: Outline }) {
           key={question.en}
           type="button"
           className={styles.offer}
-          onClick={() => void applyEdit(() => edited)}
+          onClick={() => void applyEdit(workspace, () => edited)}
         >
           <b>{localize(question)}</b>{' '}
           <small>

@@ -8,12 +8,12 @@ import type { Prediction, PredictionOption } from '../../../model/formats/lesson
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
 import { saveQuestion } from '../../store/lessonEditor/edits.ts';
 import type { QuestionFields } from '../../store/lessonEditor/unsavedQuestions.ts';
-import { askHost } from '../../store/link/link.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT } from '../shared/language/useT.ts';
 import { describeStep } from './describeStep.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
 import styles from './Dialogs.module.css';
 
 export const EMPTY_TEXT: LocalizedText = { en: '', zh: '' };
@@ -28,6 +28,8 @@ interface QuestionFormProps {
 }
 
 export function QuestionForm({ outline, fields, onChange, onDiscard }: QuestionFormProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const language = useLanguage();
   const { lesson, at } = outline;
@@ -66,7 +68,7 @@ export function QuestionForm({ outline, fields, onChange, onDiscard }: QuestionF
         >
           {[...lesson.steps.keys()].slice(at + 1).map((later) => (
             <option key={later} value={later}>
-              {later + 1}. {describeStep(outline, later, language, t).heading}
+              {later + 1}. {describeStep(session, outline, later, language, t).heading}
             </option>
           ))}
         </select>
@@ -75,13 +77,13 @@ export function QuestionForm({ outline, fields, onChange, onDiscard }: QuestionF
         <Button
           look="strong"
           whyNot={isComplete ? whyUnmarked : t('lessonEditor.incomplete')}
-          onClick={() => void saveQuestion({ prediction, revealsAfter })}
+          onClick={() => void saveQuestion(workspace, { prediction, revealsAfter })}
         >
           {t('lessonEditor.saveQuestion')}
         </Button>
         {onDiscard && <Button onClick={onDiscard}>{t('lessonEditor.discardQuestion')}</Button>}
         {lesson.steps[at]?.prediction && (
-          <Button onClick={() => void saveQuestion(null)}>
+          <Button onClick={() => void saveQuestion(workspace, null)}>
             {t('lessonEditor.removeQuestion')}
           </Button>
         )}
@@ -150,11 +152,12 @@ function Options({ outline, prediction, onChange }: OptionsProps) {
 }
 
 function useAnswerOfRun(outline: Outline): PredictionOption | undefined {
+  const session = useSession();
   const [answer, setAnswer] = useState<PredictionOption>();
   useEffect(() => {
     const { prediction } = outline.lesson.steps[outline.at] ?? {};
     if (prediction && isDecidedByRun(prediction))
-      void findAnswer(askHost, outline, outline.at).then(setAnswer);
-  }, [outline]);
+      void findAnswer(session.ask, outline, outline.at).then(setAnswer);
+  }, [session, outline]);
   return answer;
 }

@@ -14,13 +14,14 @@ import { momentCaption } from '../../../text/sentences/moments/momentCaption.ts'
 import { useEditor } from '../../store/lessonEditor/editor.ts';
 import { edit, selectStep } from '../../store/lessonEditor/edits.ts';
 import { meshTabOf } from '../../store/meshTab.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Segmented } from '../../ui/Segmented.tsx';
 import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import { useIsLargeCluster } from '../shared/largeCluster/useIsLargeCluster.ts';
 import { HighlightMenu, highlightClicks } from './HighlightMenu.tsx';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 import styles from './StepHead.module.css';
 
 interface StepHeadProps {
@@ -31,9 +32,10 @@ interface StepHeadProps {
 
 /** The view and the caption of the selected step, above the picture. */
 export function StepHead({ outline, headline }: StepHeadProps) {
+  const session = useSession();
   const t = useT();
   const isAtStep = useEditor((editor) => editor.isAtStep);
-  useEffect(() => (isAtStep ? highlightClicks() : undefined), [isAtStep]);
+  useEffect(() => (isAtStep ? highlightClicks(session) : undefined), [session, isAtStep]);
   if (!isAtStep)
     return (
       <div className={styles.away}>
@@ -54,6 +56,7 @@ export function StepHead({ outline, headline }: StepHeadProps) {
 }
 
 function Away({ outline: { at, timings } }: Pick<StepHeadProps, 'outline'>) {
+  const workspace = useWorkspace();
   const t = useT();
   const time = useRun(({ transport }) => formatClock(transport.nowUs, 100_000));
   const step = at + 1;
@@ -62,7 +65,7 @@ function Away({ outline: { at, timings } }: Pick<StepHeadProps, 'outline'>) {
   return (
     <div className={styles.row}>
       <span className={styles.note}>{t('lessonEditor.away', { time })}</span>
-      <Button look="quiet" onClick={() => void selectStep(at)}>
+      <Button look="quiet" onClick={() => void selectStep(workspace, at)}>
         {t('lessonEditor.backToStep', { step })}
       </Button>
     </div>
@@ -75,8 +78,9 @@ export function viewName(view: StepPicture, t: T, meshTab: ReturnType<typeof mes
 }
 
 function Views({ outline: { lesson, at } }: Pick<StepHeadProps, 'outline'>) {
+  const workspace = useWorkspace();
   const t = useT();
-  const meshTab = useRun(meshTabOf);
+  const meshTab = useRun((run) => meshTabOf(workspace, run));
   const isCluster = useRun(isClusterRun);
   const hasReplica = useRun(({ summary }) => summary?.shards.some(({ nodes }) => nodes.length > 1));
   const current = viewOf(shownAt(lesson, at));
@@ -102,13 +106,14 @@ function Views({ outline: { lesson, at } }: Pick<StepHeadProps, 'outline'>) {
         options={views}
         value={current}
         nameOf={(view) => viewName(view, t, meshTab)}
-        onChange={(view) => edit((outline) => chooseView(outline, view))}
+        onChange={(view) => edit(workspace, (outline) => chooseView(outline, view))}
       />
     </>
   );
 }
 
 function Caption({ outline: { lesson, timings, at } }: Pick<StepHeadProps, 'outline'>) {
+  const workspace = useWorkspace();
   const t = useT();
   const language = useLanguage();
   const setup = useRun((run) => run.setup);
@@ -130,7 +135,11 @@ function Caption({ outline: { lesson, timings, at } }: Pick<StepHeadProps, 'outl
         maxLength={1_000}
         {...{ value, placeholder }}
         onChange={({ target }) =>
-          edit((one) => editCaption(one, language, target.value.replaceAll('\n', ' ')), 'caption')
+          edit(
+            workspace,
+            (one) => editCaption(one, language, target.value.replaceAll('\n', ' ')),
+            'caption',
+          )
         }
         onKeyDown={(event) => {
           const { key, nativeEvent } = event;

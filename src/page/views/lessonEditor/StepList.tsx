@@ -1,6 +1,5 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { useStore } from 'zustand';
 import { deleteStep, isMovable } from '../../../content/lessons/editing/editSteps.ts';
 import { branchIndexOf, type Outline } from '../../../content/lessons/editing/Outline.ts';
 import { formatClock } from '../../../model/base/formatTime.ts';
@@ -13,7 +12,6 @@ import {
   selectStep,
   undoLessonEdit,
 } from '../../store/lessonEditor/edits.ts';
-import { useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { isPast, toNow } from '../../store/time/toNow.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -25,6 +23,7 @@ import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT } from '../shared/language/useT.ts';
 import { describeStep } from './describeStep.ts';
 import { ProblemNote } from './ProblemNote.tsx';
+import { useRun, useScopedStore, useSession, useWorkspace } from '../../store/session/context.ts';
 import styles from './StepList.module.css';
 
 interface OutlineProps {
@@ -33,6 +32,8 @@ interface OutlineProps {
 
 /** The side panel of the editor. */
 export function StepList({ outline }: OutlineProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { steps, branches, challenge } = outline.lesson;
   const hasDialog = useEditor(({ dialog }) => dialog !== null);
@@ -49,10 +50,12 @@ export function StepList({ outline }: OutlineProps) {
       </ol>
       {branches && (
         <div className={styles.foot}>
-          <Button disabled={!isRewound} onClick={toNow}>
+          <Button disabled={!isRewound} onClick={() => toNow(session)}>
             {t('lessonEditor.toEnd')}
           </Button>
-          <Button onClick={() => openEditorDialog('again')}>{t('lessonEditor.again')}</Button>
+          <Button onClick={() => openEditorDialog(workspace, 'again')}>
+            {t('lessonEditor.again')}
+          </Button>
         </div>
       )}
     </section>
@@ -60,6 +63,7 @@ export function StepList({ outline }: OutlineProps) {
 }
 
 function Head({ canAdd }: { readonly canAdd: boolean }) {
+  const workspace = useWorkspace();
   const t = useT();
   const canUndo = useEditor(({ history }) => Boolean(history?.past.length));
   const canRedo = useEditor(({ history }) => Boolean(history?.future.length));
@@ -71,19 +75,19 @@ function Head({ canAdd }: { readonly canAdd: boolean }) {
         label={t('lessonEditor.undo')}
         icon={<Undo2 size={16} />}
         whyNot={canUndo ? null : t('lessonEditor.nothingToUndo')}
-        onClick={() => void undoLessonEdit(false)}
+        onClick={() => void undoLessonEdit(workspace, false)}
       />
       <IconButton
         label={t('lessonEditor.redo')}
         icon={<Redo2 size={16} />}
         whyNot={canRedo ? null : t('lessonEditor.nothingToRedo')}
-        onClick={() => void undoLessonEdit(true)}
+        onClick={() => void undoLessonEdit(workspace, true)}
       />
       {canAdd && (
         <Button
           look={isAtStep ? 'plain' : 'strong'}
           aria-keyshortcuts="N"
-          onClick={() => void addStepHere()}
+          onClick={() => void addStepHere(workspace)}
         >
           {t('lessonEditor.add')}
           <span aria-hidden>
@@ -96,9 +100,11 @@ function Head({ canAdd }: { readonly canAdd: boolean }) {
 }
 
 function StepItem({ outline, at }: OutlineProps & { readonly at: number }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const item = useRef<HTMLLIElement>(null);
-  const { heading, isWritten, details } = describeStep(outline, at, useLanguage(), t);
+  const { heading, isWritten, details } = describeStep(session, outline, at, useLanguage(), t);
   const { steps } = outline.lesson;
   const isSelected = at === outline.at;
   const branch = branchIndexOf(steps[at]);
@@ -119,7 +125,7 @@ function StepItem({ outline, at }: OutlineProps & { readonly at: number }) {
         type="button"
         className={styles.select}
         aria-current={isSelected ? 'step' : undefined}
-        onClick={() => void selectStep(at)}
+        onClick={() => void selectStep(workspace, at)}
       >
         <span className={styles.number}>{at + 1}</span>{' '}
         <span className={styles.heading} data-written={isWritten || undefined}>
@@ -133,12 +139,13 @@ function StepItem({ outline, at }: OutlineProps & { readonly at: number }) {
 }
 
 function StepActions({ outline }: OutlineProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { prediction, stopsAt } = outline.lesson.steps[outline.at] ?? {};
   return (
     <div className={styles.actions}>
       {stopsAt === undefined && (
-        <Button look="quiet" onClick={() => openEditorDialog('question')}>
+        <Button look="quiet" onClick={() => openEditorDialog(workspace, 'question')}>
           {t(prediction ? 'lessonEditor.editQuestion' : 'lessonEditor.ask')}
         </Button>
       )}
@@ -147,7 +154,7 @@ function StepActions({ outline }: OutlineProps) {
           <MomentItems />
         </DropMenu>
       )}
-      <Button look="quiet" onClick={() => void applyEdit(deleteStep)}>
+      <Button look="quiet" onClick={() => void applyEdit(workspace, deleteStep)}>
         {t('lessonEditor.delete')}
       </Button>
     </div>
@@ -155,19 +162,22 @@ function StepActions({ outline }: OutlineProps) {
 }
 
 function MomentItems() {
+  const workspace = useWorkspace();
   const t = useT();
-  const moments = useStore(momentsStore, (state) => state.moments);
+  const moments = useScopedStore(momentsStore, (state) => state.moments);
   const isAtStep = useEditor((editor) => editor.isAtStep);
   return (
     <>
       {!isAtStep && (
-        <DropItem onSelect={() => void moveStepTo()}>{t('lessonEditor.moveHere')}</DropItem>
+        <DropItem onSelect={() => void moveStepTo(workspace)}>
+          {t('lessonEditor.moveHere')}
+        </DropItem>
       )}
       {moments.map((moment) => (
         <DropItem
           key={`${moment.keyKind ?? moment.kind}/${moment.subject}/${moment.nth}`}
           note={formatClock(moment.atUs, 100_000)}
-          onSelect={() => void moveStepTo(moment)}
+          onSelect={() => void moveStepTo(workspace, moment)}
         >
           {momentLabel(moment, t)}
         </DropItem>

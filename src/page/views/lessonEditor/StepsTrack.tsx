@@ -1,5 +1,4 @@
 import { useMemo, type CSSProperties } from 'react';
-import { useStore } from 'zustand';
 import { agreeUntil } from '../../../content/lessons/editing/agreeUntil.ts';
 import { runOfStep, type Outline } from '../../../content/lessons/editing/Outline.ts';
 import { IDLE_US } from '../../../content/lessons/stepTarget.ts';
@@ -12,11 +11,11 @@ import { momentAxis, type MomentAxis } from '../../charts/time/momentAxis.ts';
 import { selectStep } from '../../store/lessonEditor/edits.ts';
 import { latestSummaryStore } from '../../store/lessonEditor/latestSummary.ts';
 import { pauseRun } from '../../store/lessonEditor/showStep.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { endSeek, seek } from '../../store/time/seek.ts';
 import { serviceLabels } from '../shared/labels/serviceWords.ts';
 import { useT } from '../shared/language/useT.ts';
+import { useRun, useScopedStore, useSession, useWorkspace } from '../../store/session/context.ts';
 import styles from './StepsTrack.module.css';
 
 const SLIDER_STEPS = 400;
@@ -28,8 +27,10 @@ interface PlacedStep {
 
 /** The editor's timeline: the steps on the open branch, its other moments, and the state of writes. */
 export function StepsTrack({ outline }: { readonly outline: Outline }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
-  const moments = useStore(momentsStore, (state) => state.moments);
+  const moments = useScopedStore(momentsStore, (state) => state.moments);
   const headUs = useRun(({ transport }) => Math.max(transport.headUs, transport.nowUs));
   const steps = useStepsOfOpenRun(outline);
   const times = [...moments, ...steps].map(({ atUs }) => atUs);
@@ -51,7 +52,7 @@ export function StepsTrack({ outline }: { readonly outline: Outline }) {
             style={place(atUs)}
             title={labelAt(atUs)}
             aria-label={labelAt(atUs)}
-            onClick={() => void pauseRun().then(() => seek(atUs))}
+            onClick={() => void pauseRun(workspace).then(() => seek(session, atUs))}
           />
         ))}
         {steps.map(({ at, atUs }, index) => (
@@ -62,7 +63,7 @@ export function StepsTrack({ outline }: { readonly outline: Outline }) {
             style={{ ...place(atUs), marginLeft: 14 * countBefore(steps, index) }}
             aria-label={t('lessonEditor.step', { step: at + 1 })}
             aria-current={at === outline.at ? 'step' : undefined}
-            onClick={() => void selectStep(at)}
+            onClick={() => void selectStep(workspace, at)}
           >
             {at + 1}
           </button>
@@ -90,8 +91,9 @@ function countBefore(steps: readonly PlacedStep[], index: number): number {
 }
 
 function useStepsOfOpenRun(outline: Outline): readonly PlacedStep[] {
+  const session = useSession();
   const setup = useRun((run) => run.setup);
-  const inputs = useRun(({ branches }) => (branches.length === 0 ? null : inputsOfBranch()));
+  const inputs = useRun(({ branches }) => (branches.length === 0 ? null : session.inputs));
   return useMemo(
     () =>
       outline.timings.flatMap(({ atUs }, at) => {
@@ -130,7 +132,7 @@ function spanStyle({ positionOf }: MomentAxis, fromUs: number, toUs: number): CS
 
 function Service({ axis }: AxisProps) {
   const t = useT();
-  const summary = useStore(latestSummaryStore, (state) => state.summary);
+  const summary = useScopedStore(latestSummaryStore, (state) => state.summary);
   if (summary === null) return null;
   return serviceSpans(summary, usedShards(summary))
     .filter(({ fromUs }) => fromUs < summary.nowUs)
@@ -150,6 +152,8 @@ function Service({ axis }: AxisProps) {
 }
 
 function Cursor({ axis }: AxisProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const nowUs = useRun(({ transport }) => transport.nowUs);
   return (
@@ -159,9 +163,9 @@ function Cursor({ axis }: AxisProps) {
       aria-valuetext={formatClock(nowUs)}
       max={SLIDER_STEPS}
       value={Math.round(axis.positionOf(nowUs) * SLIDER_STEPS)}
-      onChange={({ target }) => seek(axis.timeAt(Number(target.value) / SLIDER_STEPS))}
-      onPointerDown={() => void pauseRun()}
-      onPointerUp={endSeek}
+      onChange={({ target }) => seek(session, axis.timeAt(Number(target.value) / SLIDER_STEPS))}
+      onPointerDown={() => void pauseRun(workspace)}
+      onPointerUp={() => endSeek(session)}
     />
   );
 }

@@ -8,9 +8,9 @@ import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
 import { momentLabel } from '../../../text/sentences/moments/momentLabel.ts';
 import { meshTabOf } from '../../store/meshTab.ts';
-import { runStore } from '../../store/run.ts';
 import type { T } from '../shared/language/useT.ts';
 import { viewName } from './StepHead.tsx';
+import type { RunSession } from '../../store/session/session.ts';
 
 /** A step that stops this soon after its moment has the moment's name. */
 const NOTICEABLE_US = 50_000;
@@ -23,6 +23,7 @@ interface StepLines {
 }
 
 export function describeStep(
+  session: RunSession,
   outline: Outline,
   at: number,
   language: keyof LocalizedText,
@@ -39,7 +40,7 @@ export function describeStep(
     step: revealing,
   });
   const details = [
-    viewName(viewOf(shownAt(lesson, at)), t, meshTabOf(runStore.getState())),
+    viewName(viewOf(shownAt(lesson, at)), t, meshTabOf(session.workspace, session.state)),
     step?.prediction && asks,
     step?.reveals && t('lessonEditor.reveals'),
     isSuggested ? t('lessonEditor.suggested') : when,

@@ -8,7 +8,6 @@ import { copyText } from '../../store/clipboard.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { stopOperation } from '../../store/operations.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
-import { inputsOfBranch } from '../../store/run.ts';
 import { runScriptBranch } from '../../store/terminal/runScriptBranch.ts';
 import { offersUndo } from '../../store/undo/offersUndo.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -17,6 +16,7 @@ import { formatScript } from './formatScript.ts';
 import styles from './Operations.module.css';
 import { describeInterruption, withoutScriptFunctions } from './operationText.ts';
 import { RetryButton } from './RetryButton.tsx';
+import { useSession } from '../../store/session/context.ts';
 
 interface CommandsDialogProps {
   readonly summary: RunSummary | null;
@@ -49,20 +49,21 @@ interface EntryProps extends Pick<CommandsDialogProps, 'onClose'> {
 }
 
 function Entry({ view, canRetry, onClose }: EntryProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const { id, state, failure, command } = view;
   const { opening, steps, closing } = formatScript(view, nameOf, t);
   const script = opening + steps + closing;
-  const canRun = steps !== '' && offersUndo() && EMBEDDING === null;
-  const branch = canRun ? scriptBranch(inputsOfBranch(), view, script) : null;
+  const canRun = steps !== '' && offersUndo(session) && EMBEDDING === null;
+  const branch = canRun ? scriptBranch(session.inputs, view, script) : null;
   return (
     <section className={styles.entry}>
       <header>
         <p>{(canRetry ? describeInterruption : describeOperation)(view, nameOf, t)}</p>
         {canRetry && <RetryButton view={view} />}
         {state === 'queued' && (
-          <Button onClick={() => void stopOperation(id)}>{t('headline.cancel')}</Button>
+          <Button onClick={() => void stopOperation(session, id)}>{t('headline.cancel')}</Button>
         )}
         {steps !== '' && (
           <Button onClick={() => void copyText(script)}>{t('operations.copy')}</Button>
@@ -72,7 +73,7 @@ function Entry({ view, canRetry, onClose }: EntryProps) {
             title={t('operations.aboutRun')}
             onClick={() => {
               onClose();
-              void runScriptBranch(branch);
+              void runScriptBranch(session, branch);
             }}
           >
             {t('operations.run')}

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useT } from '../shared/language/useT.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CommandsDialog } from './CommandsDialog.tsx';
 import styles from './Operations.module.css';
 import { abbreviateCommand, findDefiningCommand } from './operationText.ts';
+import { useRun } from '../../store/session/context.ts';
 
 /** The line below a lesson's picture with the command of the latest operation. */
 export function LessonCommand() {

@@ -11,13 +11,13 @@ import type { OperationView } from '../../../model/protocol/Operation.ts';
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import { formatOperation } from '../../../text/sentences/headline/operationWords.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { CommandsDialog } from './CommandsDialog.tsx';
 import styles from './Operations.module.css';
 import { abbreviateCommand, describeInterruption, findMainCommand } from './operationText.ts';
 import { RetryButton } from './RetryButton.tsx';
+import { useRun } from '../../store/session/context.ts';
 
 /** An ID is used again after an undo, so the end time is part of the key. */
 function keyOf({ id, endedAtUs }: OperationView): string {

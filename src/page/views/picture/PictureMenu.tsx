@@ -23,10 +23,12 @@ import { useOffersOperations } from '../../store/offersOperations.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
-import { isClusterRun, useRun } from '../../store/run.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
 import { OperationItems } from './build/OperationItems.tsx';
+import type { Workspace } from '../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 
 /** The fault or link that was under the pointer when the context menu opened. */
 export interface MenuTarget {
@@ -71,10 +73,11 @@ export function PictureMenu({ target: { fault, link }, endsOf, children }: Pictu
 }
 
 function PartitionItems({ fault }: { readonly fault: number }) {
+  const session = useSession();
   const t = useT();
   if (!offers(useAllows(), 'link.heal')) return null;
   return (
-    <PointItem onSelect={() => void giveInput({ type: 'link.heal', fault })}>
+    <PointItem onSelect={() => void giveInput(session, { type: 'link.heal', fault })}>
       {t('stage.healWall')}
     </PointItem>
   );
@@ -102,13 +105,15 @@ function Items({ link, endsOf }: Ends & { readonly link: readonly [number, numbe
 }
 
 function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[] }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const isCluster = useRun(isClusterRun);
   const [first = -1] = group;
   const allows = useAllows();
   const hasOperations = useOffersOperations();
-  const { common, rare } = menuFaults(faultContext());
+  const { common, rare } = menuFaults(faultContext(session));
   const item = (action: FaultAction) => <FaultItem key={action} action={action} />;
   return (
     <>
@@ -117,7 +122,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
       </PointHead>
       {group.length === 1 && hasOperations && <OperationItems node={first} />}
       {common.map(item)}
-      {offersUpgrade(faultContext()) && (
+      {offersUpgrade(faultContext(session)) && (
         <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
       )}
       {rare.length > 0 && <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>}
@@ -129,12 +134,14 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
       )}
       <PointRule />
       {group.length === 1 && (
-        <PointItem leadsTo="console-input" onSelect={() => openConsole(first)}>
+        <PointItem leadsTo="console-input" onSelect={() => openConsole(session, first)}>
           {t('inspector.console', { name: cards[first]?.name ?? '' })}
         </PointItem>
       )}
-      {group.length === 1 && isCluster && hasTabs() && (
-        <PointItem onSelect={() => openViewOf(first)}>{t('inspector.lookThrough')}</PointItem>
+      {group.length === 1 && isCluster && hasTabs(workspace) && (
+        <PointItem onSelect={() => openViewOf(session, first)}>
+          {t('inspector.lookThrough')}
+        </PointItem>
       )}
     </>
   );
@@ -142,6 +149,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
 
 /** Types a manual failover on a Sentinel or, in lessons and challenges without operations, on a replica. */
 function HandOverItem({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const summary = useRun((run) => run.summary);
@@ -154,24 +162,25 @@ function HandOverItem({ node }: { readonly node: number }) {
   const master = nameAt(nodes, change.master);
   const words = facts[node]?.isSentinel === true ? 'stage.replaceMaster' : 'stage.takeOver';
   return (
-    <PointItem onSelect={() => void typeAt(change.node, change.line)}>
+    <PointItem onSelect={() => void typeAt(session, change.node, change.line)}>
       {t(words, { master, line: change.line })}
     </PointItem>
   );
 }
 
 function FaultItem({ action }: { readonly action: FaultAction }) {
+  const session = useSession();
   const t = useT();
-  const plan = planFault(action);
+  const plan = planFault(session, action);
   if (!isAllowedIn(action, { allows: useAllows() })) return null;
   return (
     <PointItem
       keys={FAULT_ACTION_SPECS[action].keys}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
-      onSelect={() => void runFault(action)}
+      onSelect={() => void runFault(session, action)}
     >
       {t(`fault.name_${action}`)}
-      {affectsAllNodes(action, faultContext()) && ` (${t('faults.allNodes')})`}
+      {affectsAllNodes(action, faultContext(session)) && ` (${t('faults.allNodes')})`}
     </PointItem>
   );
 }
@@ -204,15 +213,16 @@ function LinkItems({
   readonly from: readonly number[];
   readonly to: readonly number[];
 }) {
+  const session = useSession();
   const t = useT();
   const allows = useAllows();
   return LINK_ACTIONS.filter((action) => isAllowedIn(action, { allows })).map((action) => (
-    <PointItem key={action} onSelect={() => void giveInput(linkFault(action, from, to))}>
+    <PointItem key={action} onSelect={() => void giveInput(session, linkFault(action, from, to))}>
       {t(`fault.link_${action}`)}
     </PointItem>
   ));
 }
 
-function hasTabs(): boolean {
-  return EMBEDDING === null && !isLessonOpen(lessonStore.getState());
+function hasTabs(workspace: Workspace): boolean {
+  return EMBEDDING === null && !isLessonOpen(lessonStore.get(workspace));
 }

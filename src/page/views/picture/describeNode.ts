@@ -2,19 +2,21 @@ import type { T } from '../shared/language/useT.ts';
 import { ReplLink } from '../../../model/protocol/Frame.ts';
 import { SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
 import type { NodeSummary } from '../../../model/protocol/Summary.ts';
-import { isClusterRun, runStore, type RunState } from '../../store/run.ts';
+import { isClusterRun, type RunState } from '../../store/run.ts';
 import { roleOf, type NodeFacts } from '../../store/nodeFacts.ts';
 import { shownServer } from '../../store/nodeServers.ts';
 import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
 import { stateText } from '../shared/labels/stateText.ts';
+import type { RunSession } from '../../store/session/session.ts';
 
 /** Describes a node in one line, for screen readers and the tooltip. */
 export function describeNode(
+  session: RunSession,
   t: T,
   index: number,
   fact: NodeFacts | null,
   cards: readonly NodeSummary[],
-  run: Pick<RunState, 'setup' | 'summary'> = runStore.getState(),
+  run: Pick<RunState, 'setup' | 'summary'> = session.state,
 ): string {
   const name = cards[index]?.name ?? String(index);
   if (!fact) return name;

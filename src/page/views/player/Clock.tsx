@@ -1,20 +1,19 @@
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../shared/language/useT.ts';
 import { FrameHeader } from '../../../model/protocol/Frame.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
-import { frames } from '../../store/link/link.ts';
-import { useRun } from '../../store/run.ts';
 import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { isPast } from '../../store/time/toNow.ts';
-import { LiveText } from '../../ui/LiveText.tsx';
+import { LiveText } from '../shared/live/LiveText.tsx';
 import styles from './Player.module.css';
 import { useIsStepping } from '../../store/time/step.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /**
  * The clock that shows simulated time. It normally shows tenths of a second. It shows milliseconds
  * when playback is slow enough to read them, and microseconds while the user steps through the run.
  */
 export function Clock() {
+  const session = useSession();
   const t = useT();
   const isBack = useRun(isPast);
   const isSlow = useRun(isSlowerThanRealTime);
@@ -32,9 +31,8 @@ export function Clock() {
     >
       <LiveText
         className={styles.time}
-        subscribe={onTick}
         everyMs={50}
-        read={() => formatClock(frames.latest?.header[FrameHeader.nowUs] ?? 0, stepUs)}
+        read={() => formatClock(session.frames.latest?.header[FrameHeader.nowUs] ?? 0, stepUs)}
       />
       {isBack && <span className={styles.caption}>{t('topbar.lookingBack')}</span>}
       {isSlow && !isBack && <span className={styles.caption}>{t('topbar.slow')}</span>}

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react';
 import { formatClock } from '../../../model/base/formatTime.ts';
 import type { Moment } from '../../../model/protocol/moments/Moment.ts';
 import { momentLabel } from '../../../text/sentences/moments/momentLabel.ts';
-import { runStore } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import {
   beforeLastFaultUs,
@@ -12,6 +11,7 @@ import {
 } from '../../store/time/stepMoments.ts';
 import { DropHead, DropItem, DropRule } from '../../ui/DropMenu.tsx';
 import { useT } from '../shared/language/useT.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** This covers one failover, and leaves the upcoming moments in view. */
 const EARLIER_MAX = 6;
@@ -19,12 +19,13 @@ const UPCOMING_MAX = 24;
 
 /** The items of *Run until*. The list is fixed when it opens, so that no item moves under the pointer. */
 export function MomentItems() {
+  const session = useSession();
   const t = useT();
-  const [nowUs] = useState(() => runStore.getState().transport.nowUs);
-  const [known] = useState(() => momentsStore.getState().moments);
+  const [nowUs] = useState(() => session.state.transport.nowUs);
+  const [known] = useState(() => momentsStore.get(session).moments);
   const faultUs = beforeLastFaultUs(known);
   const [all, setAll] = useState<readonly Moment[] | 'loading' | null>('loading');
-  useEffect(() => void listWithUpcoming().then(setAll), []);
+  useEffect(() => void listWithUpcoming(session).then(setAll), [session]);
   const earlier = known.filter(({ atUs }) => atUs <= nowUs).slice(-EARLIER_MAX);
   const upcoming = (all === 'loading' ? known : (all ?? known)).filter(({ atUs }) => atUs > nowUs);
   const item = (moment: Moment) => (
@@ -32,21 +33,21 @@ export function MomentItems() {
       key={`${moment.keyKind ?? moment.kind} ${moment.subject} ${moment.nth}`}
       leadsTo="main"
       note={formatClock(moment.atUs)}
-      onSelect={() => void pauseAt(moment.atUs)}
+      onSelect={() => void pauseAt(session, moment.atUs)}
     >
       {momentLabel(moment, t)}
     </DropItem>
   );
   return (
     <>
-      <DropItem leadsTo="main" onSelect={() => void stepMomentOrNotify(false)}>
+      <DropItem leadsTo="main" onSelect={() => void stepMomentOrNotify(session, false)}>
         {t('topbar.nextMoment')}
       </DropItem>
-      <DropItem leadsTo="main" onSelect={() => void stepMomentOrNotify(true)}>
+      <DropItem leadsTo="main" onSelect={() => void stepMomentOrNotify(session, true)}>
         {t('topbar.previousMoment')}
       </DropItem>
       {faultUs !== null && (
-        <DropItem leadsTo="main" onSelect={() => void pauseAt(faultUs)}>
+        <DropItem leadsTo="main" onSelect={() => void pauseAt(session, faultUs)}>
           {t('topbar.beforeFault')}
         </DropItem>
       )}

@@ -1,10 +1,8 @@
 import { Pause, Play, SkipBack, SkipForward } from 'lucide-react';
-import { useStore } from 'zustand';
 import { isBreaking } from '../../../analysis/runs/headline/faultKindIn.ts';
 import { togglePlaying } from '../../store/actions.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { offersMoments } from '../../store/time/offersMoments.ts';
 import { stepMomentOrNotify } from '../../store/time/stepMoments.ts';
@@ -16,6 +14,7 @@ import { useT } from '../shared/language/useT.ts';
 import { Clock } from './Clock.tsx';
 import styles from './Player.module.css';
 import { SpeedMenu } from './SpeedMenu.tsx';
+import { useRun, useScopedStore, useSession } from '../../store/session/context.ts';
 
 const faultsAmong = pickInputs(isBreaking);
 
@@ -32,6 +31,7 @@ export function Playback() {
 }
 
 function PlayButton() {
+  const session = useSession();
   const t = useT();
   const isPlaying = useRun((run) => run.transport.playing);
   const isAtLiveEnd = useRun((run) => run.isLive && !isPast(run));
@@ -44,7 +44,7 @@ function PlayButton() {
         className={styles.play}
         aria-label={label}
         aria-disabled={isAtLiveEnd || undefined}
-        onClick={isAtLiveEnd ? undefined : togglePlaying}
+        onClick={isAtLiveEnd ? undefined : () => togglePlaying(session)}
       >
         <Icon size="1.15em" fill="currentColor" strokeWidth={1} aria-hidden />
       </Button>
@@ -54,10 +54,11 @@ function PlayButton() {
 
 /** The buttons appear once the run has a fault, even one that a link has only scheduled, or a failover. */
 function MomentButtons() {
+  const session = useSession();
   const t = useT();
-  const isOffered = useLesson(offersMoments);
-  const hasFault = useRun(() => faultsAmong(inputsOfBranch()).length > 0);
-  const hasMoments = useStore(momentsStore, ({ moments }) =>
+  const isOffered = useLesson((open) => offersMoments(session, open));
+  const hasFault = useRun(() => faultsAmong(session.inputs).length > 0);
+  const hasMoments = useScopedStore(momentsStore, ({ moments }) =>
     moments.some(({ kind }) => !/start|command|change/.test(kind)),
   );
   if (!isOffered || !(hasFault || hasMoments)) return null;
@@ -66,12 +67,12 @@ function MomentButtons() {
       <IconButton
         icon={<SkipBack size="1.15em" />}
         label={t('topbar.previousMoment')}
-        onClick={() => void stepMomentOrNotify(true)}
+        onClick={() => void stepMomentOrNotify(session, true)}
       />
       <IconButton
         icon={<SkipForward size="1.15em" />}
         label={t('topbar.nextMoment')}
-        onClick={() => void stepMomentOrNotify(false)}
+        onClick={() => void stepMomentOrNotify(session, false)}
       />
     </span>
   );

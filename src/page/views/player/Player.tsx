@@ -1,5 +1,4 @@
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { useStore } from 'zustand';
 import { layoutOf, useLesson } from '../../store/lesson/lesson.ts';
 import { timeoutSliderStore } from '../../store/timeoutSlider.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -10,6 +9,7 @@ import { useT } from '../shared/language/useT.ts';
 import { Timeline } from '../timeline/panel.tsx';
 import type { TimelineLook } from '../timeline/readTimeline.ts';
 import { Playback } from './Playback.tsx';
+import { useScopedStore } from '../../store/session/context.ts';
 import styles from './Player.module.css';
 
 const TimeoutPopover = onDemandComponent(() =>
@@ -29,7 +29,7 @@ interface PlayerProps {
 /** The timeline, with the playback controls at its left and the status of the writes at its right. */
 export function Player({ look, isExpanded = look === 'full', onToggle }: PlayerProps) {
   const t = useT();
-  const isTimeoutOpen = useStore(timeoutSliderStore, ({ isOpen }) => isOpen);
+  const isTimeoutOpen = useScopedStore(timeoutSliderStore, ({ isOpen }) => isOpen);
   // A challenge has its own verdict, which the status could give away.
   const hasStatus = useLesson(layoutOf) !== 'challenge';
   const label = t(isExpanded ? 'timeline.collapse' : 'timeline.expand');

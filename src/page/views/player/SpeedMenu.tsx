@@ -2,10 +2,10 @@ import { ChevronDown } from 'lucide-react';
 import { useT, type T } from '../shared/language/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
 import { useShownTest } from '../../store/challenge/shownTest.ts';
-import { useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { SPEEDS, speedText } from './speedScale.ts';
 import { StepItems } from './StepItems.tsx';
+import { useRun, useSession } from '../../store/session/context.ts';
 import styles from './Player.module.css';
 
 /**
@@ -13,6 +13,7 @@ import styles from './Player.module.css';
  * speed if the computer cannot keep up.
  */
 export function SpeedMenu() {
+  const session = useSession();
   const t = useT();
   // A challenge's test chooses its own speed.
   const isTesting = useShownTest(({ phase }) => phase === 'playing');
@@ -46,7 +47,12 @@ export function SpeedMenu() {
     >
       <DropHead>{isLive ? t('live.noPace') : (behind ?? t('topbar.speedKeys'))}</DropHead>
       {(isLive ? [] : SPEEDS).map((one) => (
-        <DropItem key={one} isChosen={one === speed} leadsTo="main" onSelect={() => setSpeed(one)}>
+        <DropItem
+          key={one}
+          isChosen={one === speed}
+          leadsTo="main"
+          onSelect={() => setSpeed(session, one)}
+        >
           {one === 0 ? t('topbar.speedMax') : speedText(one)}
         </DropItem>
       ))}

@@ -1,7 +1,7 @@
 import { formatInteger } from '../../../model/base/formatQuantity.ts';
 import { countEarlierLosses } from '../../../analysis/runs/countEarlierLosses.ts';
-import { useRun } from '../../store/run.ts';
 import { useT } from '../shared/language/useT.ts';
+import { useRun } from '../../store/session/context.ts';
 import styles from './Timeline.module.css';
 
 /**

@@ -3,7 +3,7 @@ import type { Episode } from '../../../model/protocol/failover/Episode.ts';
 import { formatClock, formatDuration } from '../../../model/base/formatTime.ts';
 import { useT } from '../shared/language/useT.ts';
 import { showTrack } from '../../store/layout.ts';
-import { runStore, useRun, type RunState } from '../../store/run.ts';
+import type { RunState } from '../../store/run.ts';
 import { selectEvent, useSelection } from '../../store/selection.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { barId } from './failover/Rows.tsx';
@@ -15,18 +15,20 @@ import { selectBar, useSelectedBar } from './followCauses.ts';
 import { chosenChain, originFault, timeSince } from './origin.ts';
 import { episodeOf, type TimelineData } from './readTimeline.ts';
 import { useRunWords } from './useRunWords.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /** These fields of a failover change with every summary. The details read them without rendering. */
 const GROWING: ReadonlySet<string> = new Set(['waitingFor', 'toUs']);
 
 /** The pane beside the tracks, with the selected bar, its causes and the details of the failover. */
 export function Details({ data }: { readonly data: TimelineData }) {
+  const session = useSession();
   const t = useT();
   const bar = useSelectedBar();
   const episode = useEpisode(data.detailed);
   const isPhase = data.phaseTracks.some(({ name }) => name === bar);
   const close = (): void => {
-    selectBar(null);
+    selectBar(session, null);
     showTrack('details', false);
   };
   return (
@@ -45,12 +47,13 @@ export function Details({ data }: { readonly data: TimelineData }) {
 
 /** Returns a failover, and renders again when it makes progress but not when only time passes. */
 function useEpisode(key: string | null): Episode | null {
+  const session = useSession();
   const read = ({ summary }: RunState): Episode | null =>
-    summary && episodeOf(latestSummary(summary), key);
+    summary && episodeOf(latestSummary(session, summary), key);
   useRun((run) =>
     JSON.stringify(read(run), (name, value: unknown) => (GROWING.has(name) ? null : value)),
   );
-  return read(runStore.getState());
+  return read(session.state);
 }
 
 function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: string | null }) {
@@ -81,11 +84,12 @@ function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: s
 
 /** Lists the selected event after its causes. */
 function Causes() {
+  const session = useSession();
   const t = useT();
   const words = useRunWords();
   const selected = useSelection((selection) => selection.event);
-  const chain = selected === null ? [] : chosenChain();
-  const fault = originFault();
+  const chain = selected === null ? [] : chosenChain(session);
+  const fault = originFault(session);
   if (chain.length === 0) return null;
   return (
     <div className={styles.part}>
@@ -99,9 +103,9 @@ function Causes() {
             <button
               type="button"
               aria-current={event.seq === selected || undefined}
-              onClick={() => selectEvent(event.seq)}
+              onClick={() => selectEvent(session, event.seq)}
             >
-              <span className={styles.note}>{timeSince(event.atUs)}</span>{' '}
+              <span className={styles.note}>{timeSince(session, event.atUs)}</span>{' '}
               <span>{words.textOf(event)}</span>
             </button>
           </li>

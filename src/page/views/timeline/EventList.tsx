@@ -6,7 +6,6 @@ import { indexOfSeq, nextOnPath } from '../../charts/timeline/traceChain.ts';
 import { useT } from '../shared/language/useT.ts';
 import type { TraceEvent } from '../../../model/protocol/Trace.ts';
 import { allowedNow } from '../../store/challenge/rules.ts';
-import { useRun } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
 import { traceStore, useTrace } from '../../store/trace.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -18,6 +17,8 @@ import { scrollRowIntoView, useFollowedRow } from '../../ui/useFollowedRow.ts';
 import { useWindowedRows } from '../../ui/useWindowedRows.ts';
 import { useListedEvents } from './useListedEvents.ts';
 import { useRunWords } from './useRunWords.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 
 const ROW_PX = 22;
 /**
@@ -28,6 +29,8 @@ const TWO_LINES_PX = 36;
 
 /** The run's events as a filterable text list. Only the visible rows are rendered. */
 export function EventList() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const words = useRunWords();
   const [filter, setFilter] = useState('');
@@ -67,7 +70,9 @@ export function EventList() {
       {events.length === 0 && (
         <p className={styles.note}>
           {t(
-            filter === '' && allowedNow() === undefined ? 'timeline.empty' : 'timeline.eventsNone',
+            filter === '' && allowedNow(workspace) === undefined
+              ? 'timeline.empty'
+              : 'timeline.eventsNone',
           )}
         </p>
       )}
@@ -75,7 +80,7 @@ export function EventList() {
         ref={box}
         role="presentation"
         className={styles.scroll}
-        onKeyDown={(pressed) => onListKey(pressed, events)}
+        onKeyDown={(pressed) => onListKey(session, pressed, events)}
       >
         <ul style={{ height: events.length * rowPx }} aria-label={t('timeline.events')}>
           {events.slice(rows.first, rows.last).map((event, at) => (
@@ -86,7 +91,7 @@ export function EventList() {
               isChosen={event.seq === chosen}
               isAhead={rows.first + at > newestAt}
               isReachable={event.seq === chosen || (chosenAt < 0 && at === 0)}
-              time={timeSince(event.atUs)}
+              time={timeSince(session, event.atUs)}
               text={textOf(event)}
             />
           ))}
@@ -97,23 +102,24 @@ export function EventList() {
 }
 
 function CauseButtons({ chosen }: { readonly chosen: number | null }) {
+  const session = useSession();
   const t = useT();
-  const { events } = traceStore.getState().list;
+  const { events } = traceStore.get(session).list;
   return (
     <>
       <IconButton
         icon={<ArrowLeftToLine size={16} />}
         label={t('timeline.toCause')}
         keys="["
-        whyNot={chosen === null || causeOf(chosen) ? null : t('timeline.noCause')}
-        onClick={toCause}
+        whyNot={chosen === null || causeOf(session, chosen) ? null : t('timeline.noCause')}
+        onClick={() => toCause(session)}
       />
       <IconButton
         icon={<ArrowRightToLine size={16} />}
         label={t('timeline.toEffect')}
         keys="]"
         whyNot={chosen === null || nextOnPath(events, chosen) ? null : t('timeline.noEffect')}
-        onClick={toEffect}
+        onClick={() => toEffect(session)}
       />
     </>
   );
@@ -132,6 +138,7 @@ interface EventRowProps {
 }
 
 function EventRow(props: EventRowProps) {
+  const session = useSession();
   const { event, place, isChosen, isAhead, isReachable, time, text } = props;
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -154,8 +161,8 @@ function EventRow(props: EventRowProps) {
         aria-current={isChosen || undefined}
         tabIndex={isReachable ? 0 : -1}
         title={text}
-        onClick={() => chooseEvent(event)}
-        onDoubleClick={seekToChosen}
+        onClick={() => chooseEvent(session, event)}
+        onDoubleClick={() => seekToChosen(session)}
       >
         <span className={styles.time}>{time}</span>
         <span className={styles.text}>{text}</span>
@@ -168,18 +175,22 @@ function EventRow(props: EventRowProps) {
  * Up and down move through the filtered list, and Enter seeks to the selected event. Other keys go
  * to the timeline.
  */
-function onListKey(pressed: KeyboardEvent, events: readonly TraceEvent[]): void {
+function onListKey(
+  session: RunSession,
+  pressed: KeyboardEvent,
+  events: readonly TraceEvent[],
+): void {
   const isOnChosen = pressed.target instanceof HTMLElement && pressed.target.ariaCurrent === 'true';
   if (pressed.key === 'Enter' && isOnChosen) {
     pressed.preventDefault();
-    return seekToChosen();
+    return seekToChosen(session);
   }
   const by = pressed.key === 'ArrowDown' ? 1 : pressed.key === 'ArrowUp' ? -1 : 0;
   if (by === 0) return;
   pressed.preventDefault();
   pressed.stopPropagation();
-  const { event } = selectionStore.getState();
+  const { event } = selectionStore.get(session);
   const at = events.findIndex((one) => one.seq === event);
   const next = events[Math.min(events.length - 1, Math.max(0, at + by))];
-  if (next !== undefined) chooseEvent(next);
+  if (next !== undefined) chooseEvent(session, next);
 }

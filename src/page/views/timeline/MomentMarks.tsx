@@ -1,17 +1,22 @@
 /** The moments on the timeline: their dots and their names. */
 import { useSyncExternalStore } from 'react';
-import { useStore } from 'zustand';
 import type { Moment } from '../../../model/protocol/moments/Moment.ts';
 import { momentLabel } from '../../../text/sentences/moments/momentLabel.ts';
 import { groupByPlace } from '../../charts/time/groupByPlace.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
-import { useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { offersMoments } from '../../store/time/offersMoments.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import { currentView } from './camera.ts';
 import { period } from './failover/Rows.tsx';
+import {
+  useBound,
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../store/session/context.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
 import styles from './Timeline.module.css';
 
 /** Moments that are closer than this share a dot. */
@@ -20,8 +25,9 @@ const LABELS_MAX = 5;
 const NONE: readonly Moment[] = [];
 
 function useMoments(): readonly Moment[] {
-  const isOffered = useLesson(offersMoments);
-  return useStore(momentsStore, ({ moments }) => (isOffered ? moments : NONE));
+  const session = useSession();
+  const isOffered = useLesson((open) => offersMoments(session, open));
+  return useScopedStore(momentsStore, ({ moments }) => (isOffered ? moments : NONE));
 }
 
 /** Returns the time at which the run is paused, or -1 while it plays. */
@@ -40,11 +46,16 @@ export function useMomentName(): string {
 
 /** @param widthEm the width of the visible time range */
 export function MomentDots({ widthEm }: { readonly widthEm: number }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const moments = useMoments().slice(1);
   const pausedUs = usePausedUs();
-  const readGroups = (): string => groupByPlace(moments, currentView(), widthEm / DOT_EM).join(' ');
-  const groups = useSyncExternalStore(onTick, readGroups).split(' ').filter(Boolean);
+  const readGroups = (): string =>
+    groupByPlace(moments, currentView(session), widthEm / DOT_EM).join(' ');
+  const groups = useSyncExternalStore(useBound(onTick, workspace), readGroups)
+    .split(' ')
+    .filter(Boolean);
   return groups.map((range) => {
     const group = moments.slice(...range.split(',').map(Number));
     const { atUs } = group[0] as Moment;

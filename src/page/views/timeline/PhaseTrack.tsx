@@ -3,7 +3,6 @@ import { textEm } from '../../../model/base/textEm.ts';
 import { timeToPx } from '../../charts/time/TimeView.ts';
 import { useT } from '../shared/language/useT.ts';
 import { useLayout } from '../../store/layout.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
 import { formatLength, type PhaseRow } from './failover/phaseRows.ts';
 import styles from './failover/Rows.module.css';
 import { period } from './failover/Rows.tsx';
@@ -11,6 +10,9 @@ import { RunningLength } from './failover/RunningLength.tsx';
 import { currentView, knownUs } from './camera.ts';
 import { useSelectedBar } from './followCauses.ts';
 import type { PhaseTrackRow } from './readTimeline.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useBound, useSession, useWorkspace } from '../../store/session/context.ts';
+import { onTick } from '../../store/link/frameLoop.ts';
 
 /** The space that an explanation needs around it. */
 const GAPS_EM = 1;
@@ -23,9 +25,13 @@ interface PhaseTrackProps {
 
 /** One phase of the failover, with its duration and its explanation. */
 export function PhaseTrack({ row, widthEm }: PhaseTrackProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { name, state, startUs, endUs, title, explanation, expectedUs, seq, originUs } = row;
-  const side = useSyncExternalStore(onTick, () => sideOf(row, widthEm));
+  const side = useSyncExternalStore(useBound(onTick, workspace), () =>
+    sideOf(session, row, widthEm),
+  );
   const isSelected = useSelectedBar() === name;
   const hasDetails = useLayout((layout) => layout.tracks.includes('details'));
   const text = <span className={styles.explanation}>{explanation}</span>;
@@ -75,15 +81,16 @@ function PhaseLength({ row }: { readonly row: PhaseRow }) {
 
 /** Returns the first place, relative to its bar, at which a phase's explanation fits. */
 function sideOf(
+  session: RunSession,
   { startUs, endUs, explanation }: PhaseRow,
   widthEm: number,
 ): 'after' | 'before' | 'over' | 'below' {
   if (explanation === '' || widthEm === 0) return 'after';
-  const view = currentView();
+  const view = currentView(session);
   const placeOf = (atUs: number): number =>
     Math.min(widthEm, Math.max(0, timeToPx(view, atUs, widthEm)));
   const left = placeOf(startUs);
-  const right = placeOf(endUs < 0 ? knownUs() : endUs);
+  const right = placeOf(endUs < 0 ? knownUs(session) : endUs);
   const needEm = textEm(explanation) + GAPS_EM;
   if (widthEm - right >= needEm) return 'after';
   if (left >= needEm) return 'before';

@@ -7,7 +7,6 @@ import { timeTicks } from '../../charts/time/timeTicks.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import { countFaults } from './failover/axisMarks.ts';
 import { isRunCovered } from '../../store/isRunCovered.ts';
-import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { cursorStore } from '../../store/time/cursor.ts';
@@ -26,6 +25,8 @@ import { Tracks } from './Tracks.tsx';
 import { useGestures } from './useGestures.ts';
 import { useMovingView } from './useMovingView.ts';
 import { useTooltip } from './useTooltip.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** The minimum distance between two regular ticks. */
 const TICK_EM = 7;
@@ -42,11 +43,15 @@ interface PlotProps {
 
 /** The axis and the tracks. Outside a lesson they are one slider, which moves the page in time. */
 export function Plot({ data, look, plot }: PlotProps) {
+  const session = useSession();
   const t = useT();
   const area = useRef<HTMLDivElement>(null);
   const widthEm = useWidthEm(area);
   useMovingView(plot, data);
-  const scale = useCallback((axisEm: number) => scaleOf(t, data, axisEm, look), [t, data, look]);
+  const scale = useCallback(
+    (axisEm: number) => scaleOf(session, t, data, axisEm, look),
+    [session, t, data, look],
+  );
   const drawing = (
     <div ref={plot} className={styles.plot}>
       <div ref={area} className={styles.area}>
@@ -66,6 +71,7 @@ interface ScrubberProps {
 }
 
 function Scrubber({ area, children }: ScrubberProps) {
+  const session = useSession();
   const t = useT();
   const slider = useRef<HTMLInputElement>(null);
   const surface = useRef<HTMLDivElement>(null);
@@ -73,7 +79,7 @@ function Scrubber({ area, children }: ScrubberProps) {
   useAnnouncedCursor(slider);
   useGestures(surface, area);
   useTooltip(surface, tip);
-  useEffect(revealSelectedEvents, []);
+  useEffect(() => revealSelectedEvents(session), [session]);
   return (
     <DrawnSlider
       className={styles.scrubber}
@@ -84,8 +90,8 @@ function Scrubber({ area, children }: ScrubberProps) {
       max={0}
       value={0}
       valueText=""
-      onValue={(ms) => scrubTo(ms * 1_000)}
-      onKey={onTimelineKey}
+      onValue={(ms) => scrubTo(session, ms * 1_000)}
+      onKey={(event) => onTimelineKey(session, event)}
     >
       <div ref={surface} className={styles.surface}>
         {children}
@@ -96,15 +102,15 @@ function Scrubber({ area, children }: ScrubberProps) {
 }
 
 /** Brings each event into view that the user selects, here or in another panel. */
-function revealSelectedEvents(): () => void {
+function revealSelectedEvents(session: RunSession): () => void {
   const show = (): void => {
-    const chain = chosenChain();
+    const chain = chosenChain(session);
     const root = chain[0];
     const last = chain.at(-1);
-    if (root !== undefined && last !== undefined) reveal(root.atUs, last.atUs);
+    if (root !== undefined && last !== undefined) reveal(session, root.atUs, last.atUs);
   };
   show();
-  return selectionStore.subscribe(({ event }, previous) => {
+  return selectionStore.subscribe(session, ({ event }, previous) => {
     if (event !== previous.event) show();
   });
 }
@@ -114,15 +120,16 @@ function revealSelectedEvents(): () => void {
  * selected event's fault, and otherwise from the start.
  */
 function scaleOf(
+  session: RunSession,
   t: T,
   { framed, marks }: TimelineData,
   widthEm: number,
   look: TimelineLook,
 ): AxisScale {
-  const view = currentView();
-  const { cursorUs, headUs } = runClock();
-  const { hoverAtUs } = cursorStore.getState();
-  const originUs = framed?.startUs ?? originMoment();
+  const view = currentView(session);
+  const { cursorUs, headUs } = runClock(session);
+  const { hoverAtUs } = cursorStore.get(session);
+  const originUs = framed?.startUs ?? originMoment(session);
   const stepUs = spanUs(view) < 200_000 ? 10 : 1_000;
   const timeOf = (atUs: number): string =>
     originUs === null ? formatClock(atUs, stepUs) : formatDelta(atUs - originUs, stepUs);
@@ -140,7 +147,7 @@ function scaleOf(
   const cursor: AxisTick = isBeyond
     ? { value: view.toUs, label: look === 'bar' ? '' : t('failover.nowLater'), look: 'now' }
     : { value: cursorUs, label: isPlain ? KNOB : time, look: 'now' };
-  const motion = isBeyond ? {} : motionOf(cursorUs);
+  const motion = isBeyond ? {} : motionOf(session, cursorUs);
   if (look === 'bar') return { domain, ticks: [cursor], ...motion };
   const regular =
     isPlain && framed === null && marks.length === 0 ? [] : timeTicks(view, widthEm, options);
@@ -155,12 +162,12 @@ function scaleOf(
 }
 
 /** The axis moves by itself between two frames, if the run plays at a known speed. */
-function motionOf(cursorUs: number): Pick<AxisScale, 'next'> {
-  const { playing, speed, behind, seeking } = runStore.getState().transport;
-  const isDragged = cursorStore.getState().atUs !== null;
+function motionOf(session: RunSession, cursorUs: number): Pick<AxisScale, 'next'> {
+  const { playing, speed, behind, seeking } = session.state.transport;
+  const isDragged = cursorStore.get(session).atUs !== null;
   if (!playing || speed === 0 || behind || seeking || isDragged || isRunCovered()) return {};
   if (isMotionReduced()) return {};
   const aheadUs = speed * NEXT_MS * 1_000;
-  const { fromUs, toUs } = viewAfter(aheadUs);
+  const { fromUs, toUs } = viewAfter(session, aheadUs);
   return { next: { domain: [fromUs, toUs], now: cursorUs + aheadUs } };
 }

@@ -1,14 +1,16 @@
 import type { PointerEvent, ReactNode } from 'react';
 import { pxToTime, timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
-import { onFrame, onTick } from '../../store/link/frameLoop.ts';
 import { preferSmoothMotion } from '../../store/link/smoothMotion.ts';
 import { runClock } from '../../store/time/runClock.ts';
-import { LiveCanvas, type Surface } from '../../ui/LiveCanvas.tsx';
-import { LiveText } from '../../ui/LiveText.tsx';
+import { LiveCanvas } from '../shared/live/LiveCanvas.tsx';
+import { LiveText } from '../shared/live/LiveText.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
 import type { LaneRow } from './failover/laneRows.ts';
 import { Lane } from './failover/Rows.tsx';
 import { currentView, knownUs } from './camera.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
+import type { Surface } from '../../ui/Surface.ts';
 import styles from './Timeline.module.css';
 
 /** The samples cover an hour. A much longer range skips some, which bounds the cost of a frame. */
@@ -30,28 +32,29 @@ interface SeriesTrackProps {
 
 /** A track that draws a quantity over time on a canvas. */
 export function SeriesTrack(props: SeriesTrackProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const { row, stamp, draw, valueAt, describe, isLow, children } = props;
-  const value = <LiveText subscribe={onTick} read={() => valueAt(runClock().cursorUs)} />;
+  const value = <LiveText read={() => valueAt(runClock(session).cursorUs)} />;
   const onPointerMove = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
     currentTarget.setAttribute(
       'data-tip',
-      describe(pxToTime(currentView(), clientX - left, width)),
+      describe(pxToTime(currentView(session), clientX - left, width)),
     );
   };
   const stampOfView = (): string => {
-    const { fromUs, toUs } = currentView();
-    return `${fromUs}/${toUs}/${Math.min(toUs, knownUs())}/${String(stamp())}/${row.title}`;
+    const { fromUs, toUs } = currentView(session);
+    return `${fromUs}/${toUs}/${Math.min(toUs, knownUs(session))}/${String(stamp())}/${row.title}`;
   };
   return (
     <Lane row={row} value={value}>
       <div className={styles.series} data-low={isLow} onPointerMoveCapture={onPointerMove}>
         <LiveCanvas
-          subscribe={onFrame}
           stamp={stampOfView}
           draw={(surface) => {
-            draw(surface, currentView());
-            preferSmoothMotion();
+            draw(surface, currentView(session));
+            preferSmoothMotion(workspace);
           }}
         />
       </div>
@@ -76,6 +79,7 @@ export interface Samples {
  * @returns the value that the full height stands for
  */
 export function drawSamples(
+  session: RunSession,
   { context: c, palette, width, height }: Surface,
   view: TimeView,
   { stepUs, at }: Samples,
@@ -91,7 +95,7 @@ export function drawSamples(
     readonly linePx?: number;
   },
 ): number {
-  const endUs = Math.min(view.toUs, knownUs());
+  const endUs = Math.min(view.toUs, knownUs(session));
   const stride = Math.ceil((endUs - view.fromUs) / stepUs / STEPS_MAX);
   const columns: { readonly x: number; value: number }[] = [];
   for (

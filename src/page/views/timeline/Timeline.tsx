@@ -1,12 +1,10 @@
 import { GitBranch } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type KeyboardEvent, type RefObject } from 'react';
-import { useStore } from 'zustand';
 import { textEm } from '../../../model/base/textEm.ts';
 import { formatDuration } from '../../../model/base/formatTime.ts';
 import { useT } from '../shared/language/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useWithheld } from '../../store/lesson/useWithheld.ts';
-import { useRun } from '../../store/run.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
@@ -19,6 +17,8 @@ import { Legend, RolloutLegend, TimelineControls } from './TimelineControls.tsx'
 import { neededRowsStore } from './timelineHeight.ts';
 import { onTimelineKey } from './timelineKeys.ts';
 import { useTimeline } from './useTimeline.ts';
+import { useRun, useScopedStore, useSession, useWorkspace } from '../../store/session/context.ts';
+import type { RunSession } from '../../store/session/session.ts';
 
 const EventList = lazyComponent(() => import('./EventList.tsx').then((part) => part.EventList));
 const Details = lazyComponent(() => import('./Details.tsx').then((part) => part.Details));
@@ -61,11 +61,12 @@ export function Timeline({ look = 'full' }: { readonly look?: TimelineLook }) {
 
 /** Tells the layout how many rows the expanded timeline needs. */
 function useReportedRows(data: TimelineData | null): void {
+  const workspace = useWorkspace();
   const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
   const extraRows = data?.extraRows;
   useEffect(() => {
-    if (extraRows !== undefined) neededRowsStore.setState({ rolloutRows, extraRows });
-  }, [rolloutRows, extraRows]);
+    if (extraRows !== undefined) neededRowsStore.set(workspace, { rolloutRows, extraRows });
+  }, [workspace, rolloutRows, extraRows]);
 }
 
 function sizesOf(data: TimelineData): CSSProperties {
@@ -87,6 +88,7 @@ interface TitledTimelineProps {
 }
 
 function TitledTimeline({ data, look, plot }: TitledTimelineProps) {
+  const session = useSession();
   const t = useT();
   const isNarrow = useIsNarrow();
   const isFull = look === 'full';
@@ -117,7 +119,11 @@ function TitledTimeline({ data, look, plot }: TitledTimelineProps) {
       <div className={styles.body}>
         <Plot data={data} look={look} plot={plot} />
         {tracks.includes('events') && (
-          <div role="presentation" className={styles.side} onKeyDown={onListKey}>
+          <div
+            role="presentation"
+            className={styles.side}
+            onKeyDown={(event) => onListKey(session, event)}
+          >
             <EventList />
           </div>
         )}
@@ -140,7 +146,7 @@ function TitledTimeline({ data, look, plot }: TitledTimelineProps) {
 /** Names the what-if simulation or the moment that is shown or, after a rewind, says what an action would do. */
 function Note({ text }: { readonly text: string }) {
   const t = useT();
-  const whatIf = useStore(futureStore, ({ shown }) => shown?.label);
+  const whatIf = useScopedStore(futureStore, ({ shown }) => shown?.label);
   const isLive = useRun((run) => run.isLive);
   const ago = useRun((run) =>
     isPast(run) ? formatDuration(run.transport.headUs - run.transport.nowUs) : null,
@@ -157,10 +163,11 @@ function Note({ text }: { readonly text: string }) {
 }
 
 /** Passes keys from the event list to the timeline, except typed text and Enter on a button. */
-function onListKey(event: KeyboardEvent): void {
+function onListKey(session: RunSession, event: KeyboardEvent): void {
   const { target, key } = event;
   const isOwn = target instanceof HTMLInputElement || key === 'Enter';
-  if (event.ctrlKey || event.metaKey || event.altKey || isOwn || !onTimelineKey(event)) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || isOwn || !onTimelineKey(session, event))
+    return;
   event.preventDefault();
   event.stopPropagation();
 }

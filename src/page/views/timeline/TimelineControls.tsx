@@ -3,7 +3,7 @@ import { memo, type RefObject } from 'react';
 import type { Rows } from '../../../model/base/csv.ts';
 import { useT } from '../shared/language/useT.ts';
 import { showTrack, TRACKS, useLayout } from '../../store/layout.ts';
-import { isClusterRun, runStore, useRun } from '../../store/run.ts';
+import { isClusterRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { traceStore } from '../../store/trace.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -16,14 +16,16 @@ import { chooseRange, panBy, useCamera, zoomAtCursor, type TimelineMode } from '
 import type { TimelineData } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { useRunWords, type RunWords } from './useRunWords.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 const MODES: readonly TimelineMode[] = ['rollout', 'failover', 'whole', 'live'];
 
 const MOVES = [
-  { word: 'zoomIn', keys: 'W', move: () => zoomAtCursor(1 / 1.5) },
-  { word: 'zoomOut', keys: 'S', move: () => zoomAtCursor(1.5) },
-  { word: 'panLeft', keys: 'A', move: () => panBy(-0.3) },
-  { word: 'panRight', keys: 'D', move: () => panBy(0.3) },
+  { word: 'zoomIn', keys: 'W', move: zoomAtCursor, by: 1 / 1.5 },
+  { word: 'zoomOut', keys: 'S', move: zoomAtCursor, by: 1.5 },
+  { word: 'panLeft', keys: 'A', move: panBy, by: -0.3 },
+  { word: 'panRight', keys: 'D', move: panBy, by: 0.3 },
 ] as const;
 
 type Ranges = Pick<
@@ -43,6 +45,7 @@ interface ControlsProps extends Ranges {
 export const TimelineControls = memo(Controls);
 
 function Controls({ plot, hasLegend, ...data }: ControlsProps) {
+  const session = useSession();
   const t = useT();
   const isNarrow = useIsNarrow();
   const words = useRunWords();
@@ -57,7 +60,8 @@ function Controls({ plot, hasLegend, ...data }: ControlsProps) {
   const modes = MODES.filter((mode) => !isMissing[mode]).map((mode) => ({
     label: t(`failover.mode_${mode === 'rollout' ? data.rolloutKind : mode}`),
     isChosen: mode === data.mode && !isFixed && !(mode === 'live' && isBack),
-    select: () => chooseRange(mode, mode === 'failover' ? episodeToShow(data) : null),
+    select: () =>
+      chooseRange(session, mode, mode === 'failover' ? episodeToShow(session, data) : null),
   }));
   return (
     <div className={styles.controls}>
@@ -85,8 +89,8 @@ function Controls({ plot, hasLegend, ...data }: ControlsProps) {
           </>
         )}
         <DropRule />
-        {MOVES.map(({ word, keys, move }) => (
-          <DropItem key={word} keys={keys} onSelect={move}>
+        {MOVES.map(({ word, keys, move, by }) => (
+          <DropItem key={word} keys={keys} onSelect={() => move(session, by)}>
             {t(`timeline.${word}`)}
           </DropItem>
         ))}
@@ -96,7 +100,7 @@ function Controls({ plot, hasLegend, ...data }: ControlsProps) {
           name="timeline"
           title={t('timeline.tab')}
           chart={plot}
-          rows={() => eventRows(words)}
+          rows={() => eventRows(session, words)}
         />
       </DropMenu>
     </div>
@@ -153,9 +157,12 @@ export function RolloutLegend({ hasOutage }: { readonly hasOutage: boolean }) {
  * fault, of the first one. After a rewind to before the first fault, no failover would be selected
  * automatically.
  */
-function episodeToShow({ mode, episode, episodes, newestUs }: Ranges): string | null {
+function episodeToShow(
+  session: RunSession,
+  { mode, episode, episodes, newestUs }: Ranges,
+): string | null {
   if (mode === 'rollout') return episodes.at(-1) ?? null;
-  return episode ?? (runStore.getState().transport.nowUs < newestUs ? (episodes[0] ?? null) : null);
+  return episode ?? (session.state.transport.nowUs < newestUs ? (episodes[0] ?? null) : null);
 }
 
 const STEP_WORDS = {
@@ -174,6 +181,7 @@ const STEP_WORDS = {
 } as const;
 
 function Stepper({ data }: { readonly data: Ranges }) {
+  const session = useSession();
   const t = useT();
   const { mode, episode } = data;
   const episodes = mode === 'rollout' ? data.rollouts : data.episodes;
@@ -188,22 +196,22 @@ function Stepper({ data }: { readonly data: Ranges }) {
         icon={<ChevronLeft size={16} />}
         label={t(words.earlier)}
         whyNot={earlier === undefined ? t(words.noEarlier) : null}
-        onClick={() => chooseRange(mode, earlier)}
+        onClick={() => chooseRange(session, mode, earlier)}
       />
       {t('phases.place', { at: place + 1, of: episodes.length })}
       <IconButton
         icon={<ChevronRight size={16} />}
         label={t(words.later)}
         whyNot={later === undefined ? t(words.noLater) : null}
-        onClick={() => chooseRange(mode, later)}
+        onClick={() => chooseRange(session, mode, later)}
       />
     </span>
   );
 }
 
 /** Returns the run's trace events as rows for CSV export. */
-function eventRows({ nameOf, textOf }: RunWords): Rows {
-  const events = traceStore.getState().list.events.map((event) => {
+function eventRows(session: RunSession, { nameOf, textOf }: RunWords): Rows {
+  const events = traceStore.get(session).list.events.map((event) => {
     const { atUs, node, kind } = event;
     return [atUs / 1e6, node < 0 ? null : nameOf(node), kind, textOf(event)];
   });

@@ -21,6 +21,8 @@ import { WorstLag } from './WorstLag.tsx';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { hasReplicas } from '../shared/runData/hasReplicas.ts';
 import { useSummarized } from '../shared/runData/useSummarized.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession } from '../../store/session/context.ts';
 
 const LagTracks = lazyComponent(() => import('./LagTracks.tsx').then((part) => part.LagTracks));
 const LoadTracks = lazyComponent(() => import('./LoadTracks.tsx').then((part) => part.LoadTracks));
@@ -78,6 +80,7 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
 
 /** The phases in one row. Without a failover the row has the lag, unless other rows need its place. */
 function Phases({ data, isBrief }: { readonly data: TimelineData; readonly isBrief: boolean }) {
+  const session = useSession();
   const hasLag = useSummarized(hasReplicas) === true;
   const isLarge = useIsLargeCluster();
   const canChange = !useLesson(isLessonOpen);
@@ -86,7 +89,7 @@ function Phases({ data, isBrief }: { readonly data: TimelineData; readonly isBri
   if (phaseTracks.length > 0)
     return (
       <PhaseLane
-        {...{ title, readRange, selected, isBrief }}
+        {...{ title, readRange: () => readRange(session), selected, isBrief }}
         phases={phaseTracks}
         timeout={canChange ? timeout : null}
       />
@@ -96,8 +99,8 @@ function Phases({ data, isBrief }: { readonly data: TimelineData; readonly isBri
   return isFree && hasLag && !isLarge && <WorstLag />;
 }
 
-function readRange(): readonly [TimeView, number] {
-  return [currentView(), knownUs()];
+function readRange(session: RunSession): readonly [TimeView, number] {
+  return [currentView(session), knownUs(session)];
 }
 
 function scrollTo(list: HTMLElement | null, selector: string): void {

@@ -9,7 +9,6 @@ import {
   type TimelineModel,
 } from '../../charts/timeline/TimelineModel.ts';
 import type { TrackName } from '../../store/layout.ts';
-import { runStore } from '../../store/run.ts';
 import type { ShownFuture } from '../../store/time/future.ts';
 import { TraceList } from '../../store/trace.ts';
 import { fullSyncRows } from './failover/fullSyncRows.ts';
@@ -27,6 +26,8 @@ import { emptyModel, FollowedModel } from '../shared/runData/FollowedModel.ts';
 import { electionSpans, flagRows } from './nodeActivity.ts';
 import type { TimelineRows } from './readTimeline.ts';
 import type { RunWords } from './useRunWords.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { perRun } from '../../store/session/scoped.ts';
 
 export interface Additions {
   readonly tracks: readonly TrackName[];
@@ -42,16 +43,20 @@ const NAMES_MAX = 3;
 const LASTING_FAULTS_MAX = 4;
 const CHANGED_NODES_MAX = 4;
 /** A large cluster's model has lanes for one shard, so the selected shard needs its own model. */
-const selectedShard = new FollowedModel();
+const selectedShardOf = perRun((session) => new FollowedModel(session));
 
 export function withAddedRows(
+  session: RunSession,
   rows: TimelineRows,
   own: LaneFacts,
   additions: Additions,
 ): TimelineRows {
   const { tracks, words, event, future } = additions;
   const focus = isLargeCluster(own.summary.nodes.length) ? additions.focus : null;
-  const facts = { ...own, model: (focus === null ? null : selectedShard.read(focus)) ?? own.model };
+  const facts = {
+    ...own,
+    model: (focus === null ? null : selectedShardOf(session).read(focus)) ?? own.model,
+  };
   const { model, summary } = facts;
   const hasNodes = tracks.includes('nodes');
   const isNew = (row: LaneRow): boolean =>
@@ -68,10 +73,10 @@ export function withAddedRows(
     lanes
       .map((lane) => nodeRow(facts, lane))
       .filter(isNew)
-      .flatMap((row) => withActivity(facts, row, additions));
+      .flatMap((row) => withActivity(session, facts, row, additions));
   return {
     nodes: [
-      ...rows.nodes.flatMap((row) => withActivity(own, row, additions)),
+      ...rows.nodes.flatMap((row) => withActivity(session, own, row, additions)),
       ...(future && !hasNodes ? rowsFor(changedLanes(model, future)) : []),
     ],
     requests: [...rows.requests, ...(future ? [whatIfRow(facts, future)] : [])],
@@ -84,13 +89,14 @@ export function withAddedRows(
       ...rowsOf('fullSyncs', () => fullSyncRows(facts, true)),
       ...(summary.slots ? rowsOf('migrations', migrationRows) : []),
       ...(hasNodes || tracks.includes('events') ? faultRows(facts, words) : []),
-      ...(hasNodes ? [...rowsFor(model.lanes), ...shardRows(facts).filter(isNew)] : []),
+      ...(hasNodes ? [...rowsFor(model.lanes), ...shardRows(session, facts).filter(isNew)] : []),
     ],
   };
 }
 
 /** Adds to a node's row its elections, its failure flags, the selected causes and its future. */
 function withActivity(
+  session: RunSession,
   facts: LaneFacts,
   row: LaneRow,
   { tracks, event, future }: Additions,
@@ -104,7 +110,7 @@ function withActivity(
     ...(event === null ? [] : causeMarks(facts, event, lane.node)),
   ];
   return [
-    { ...row, spans, ...(future && { future: futureSpans(facts, future, lane) }) },
+    { ...row, spans, ...(future && { future: futureSpans(session, facts, future, lane) }) },
     ...(hasNodes ? flagRows(facts, lane) : []),
   ];
 }
@@ -184,11 +190,11 @@ function faultRows({ t, model, view }: LaneFacts, { faultLabel }: RunWords): rea
 }
 
 /** Returns a write row for each shard. In a large cluster the sites replace them. */
-function shardRows(facts: LaneFacts): readonly LaneRow[] {
+function shardRows(session: RunSession, facts: LaneFacts): readonly LaneRow[] {
   const { model, summary } = facts;
   if (model.shards.length < 2 || isLargeCluster(summary.nodes.length)) return [];
   // Outside Cluster, the first shard serves without being given slots.
-  const initial = Math.max(runStore.getState().setup?.shards ?? 0, summary.slots ? 0 : 1);
+  const initial = Math.max(session.state.setup?.shards ?? 0, summary.slots ? 0 : 1);
   return listShardLanes(facts).map((lane) =>
     shardRow(facts, lane, lane.shard < initial ? 0 : lane.firstSlotsUs),
   );
@@ -214,6 +220,7 @@ const futures = new WeakMap<ShownFuture, Map<number | undefined, TimelineModel>>
 
 /** Returns a node's states in a what-if simulation. */
 function futureSpans(
+  session: RunSession,
   facts: LaneFacts,
   shown: ShownFuture,
   { node }: NodeLane,
@@ -222,7 +229,7 @@ function futureSpans(
   const key = facts.model.lanes[0]?.node;
   let model = models.get(key);
   if (model === undefined) {
-    model = emptyModel(facts.summary, node);
+    model = emptyModel(session, facts.summary, node);
     appendTrace(model, [...facts.trace.until(shown.atUs), ...shown.events]);
     futures.set(shown, models.set(key, model));
   }

@@ -1,7 +1,5 @@
 /** The time range that the timeline shows, and the user's ways of changing it. */
 import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import {
   FOLLOWED_SPAN_US,
@@ -15,13 +13,15 @@ import {
   type TimeBounds,
   type TimeView,
 } from '../../charts/time/TimeView.ts';
-import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { shareUnchanged } from '../../store/shareUnchanged.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { isPast, resumeFromNow } from '../../store/time/toNow.ts';
 import { latestSummary } from '../shared/runData/latestSummary.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { createRunStore, perRun } from '../../store/session/scoped.ts';
+import { useScopedStore } from '../../store/session/context.ts';
 
 export type TimelineMode = 'rollout' | 'failover' | 'whole' | 'live';
 
@@ -62,30 +62,38 @@ const LARGE_WIDENING = 4;
 /** A short chain of causes is shown with at least this much time around it. */
 const CHAIN_SPAN_MIN_US = 1_000_000;
 
-export const cameraStore = createStore<Camera>()(() => ({ choice: AUTOMATIC, zoom: null }));
-let framing: Framing = { mode: 'live', episode: null, newestUs: -1, framed: null };
+export const cameraStore = createRunStore<Camera>(
+  () => ({ choice: AUTOMATIC, zoom: null }),
+  followRun,
+);
+const renderingOf = perRun(() => ({
+  framing: { mode: 'live', episode: null, newestUs: -1, framed: null } as Framing,
+}));
 
-runStore.subscribe(({ generation }, previous) => {
-  if (generation !== previous.generation) cameraStore.setState({ choice: AUTOMATIC, zoom: null });
-});
-
-// The cause of a finished application's violation usually lies before the live range.
-runStore.subscribe(({ summary }) => {
-  const isFinished =
-    summary?.application?.phase === 'finished' && failoversOf(summary).length === 0;
-  if (isFinished && cameraStore.getState().choice === AUTOMATIC) chooseRange('whole');
-});
-
-// In a large cluster, the timeline shows the failover of the shard that the user selects.
-selectionStore.subscribe(({ node }, previous) => {
-  if (node === previous.node || !isLargeRun()) return;
-  cameraStore.setState({
-    choice: { mode: framing.mode, episode: null, newestUs: framing.newestUs, focus: node },
+function followRun(session: RunSession): void {
+  // The cause of a finished application's violation usually lies before the live range.
+  session.subscribe(({ summary }) => {
+    const isFinished =
+      summary?.application?.phase === 'finished' && failoversOf(summary).length === 0;
+    if (isFinished && cameraStore.get(session).choice === AUTOMATIC) chooseRange(session, 'whole');
   });
-});
+
+  // In a large cluster, the timeline shows the failover of the shard that the user selects.
+  selectionStore.subscribe(session, ({ node }, previous) => {
+    if (node === previous.node || !isLargeRun(session)) return;
+    cameraStore.set(session, {
+      choice: {
+        mode: renderingOf(session).framing.mode,
+        episode: null,
+        newestUs: renderingOf(session).framing.newestUs,
+        focus: node,
+      },
+    });
+  });
+}
 
 export function useCamera<T>(select: (camera: Camera) => T): T {
-  return useStore(cameraStore, select);
+  return useScopedStore(cameraStore, select);
 }
 
 export function isOutdated(choice: TimelineChoice, newestUs: number): boolean {
@@ -93,31 +101,42 @@ export function isOutdated(choice: TimelineChoice, newestUs: number): boolean {
 }
 
 /** Tells the camera what the timeline has rendered. A newer fault ends the user's zoom. */
-export function setFraming(rendered: Framing): void {
-  framing = rendered;
-  const { choice, zoom } = cameraStore.getState();
-  if (zoom !== null && isOutdated(choice, rendered.newestUs)) cameraStore.setState({ zoom: null });
+export function setFraming(session: RunSession, rendered: Framing): void {
+  renderingOf(session).framing = rendered;
+  const { choice, zoom } = cameraStore.get(session);
+  if (zoom !== null && isOutdated(choice, rendered.newestUs))
+    cameraStore.set(session, { zoom: null });
 }
 
 /** The time up to which the tracks are drawn. */
-export function knownUs(): number {
-  const { summary } = runStore.getState();
-  return Math.max(runClock().nowUs, summary === null ? 0 : latestSummary(summary).nowUs);
+export function knownUs(session: RunSession): number {
+  const { summary } = session.state;
+  return Math.max(
+    runClock(session).nowUs,
+    summary === null ? 0 : latestSummary(session, summary).nowUs,
+  );
 }
 
 /** Returns the time range that is visible in the current animation frame. */
-export function currentView(): TimeView {
-  return viewAfter(0);
+export function currentView(session: RunSession): TimeView {
+  return viewAfter(session, 0);
 }
 
 /** Returns the time range that will be visible once the run has played for this much longer. */
-export function viewAfter(aheadUs: number): TimeView {
-  const { cursorUs, nowUs } = runClock();
-  const endUs = Math.max(knownUs(), nowUs + aheadUs);
-  return viewOf(framing, cameraStore.getState().zoom, cursorUs + aheadUs, endUs);
+export function viewAfter(session: RunSession, aheadUs: number): TimeView {
+  const { cursorUs, nowUs } = runClock(session);
+  const endUs = Math.max(knownUs(session), nowUs + aheadUs);
+  return viewOf(
+    session,
+    renderingOf(session).framing,
+    cameraStore.get(session).zoom,
+    cursorUs + aheadUs,
+    endUs,
+  );
 }
 
 export function viewOf(
+  session: RunSession,
   { mode, framed }: Pick<Framing, 'mode' | 'framed'>,
   zoom: Zoom | null,
   cursorUs: number,
@@ -125,12 +144,16 @@ export function viewOf(
 ): TimeView {
   if (zoom !== null)
     return zoom.isFollowing ? liveView(spanUs(zoom.view), cursorUs, endUs) : zoom.view;
-  if (framed !== null) return withFuture(framed.view, endUs);
+  if (framed !== null) return withFuture(session, framed.view, endUs);
   if (mode === 'whole')
-    return withFuture({ fromUs: 0, toUs: Math.max(FOLLOWED_SPAN_US, endUs * 1.04) }, endUs);
-  const lengthUs = spanAtSpeed(runStore.getState().transport.speed);
-  const widening = isLargeRun() ? LARGE_WIDENING : 1;
-  return withFuture(liveView(lengthUs * widening, cursorUs, endUs), endUs);
+    return withFuture(
+      session,
+      { fromUs: 0, toUs: Math.max(FOLLOWED_SPAN_US, endUs * 1.04) },
+      endUs,
+    );
+  const lengthUs = spanAtSpeed(session.state.transport.speed);
+  const widening = isLargeRun(session) ? LARGE_WIDENING : 1;
+  return withFuture(session, liveView(lengthUs * widening, cursorUs, endUs), endUs);
 }
 
 /** The range stays fixed while the cursor is dragged back within it. */
@@ -141,56 +164,70 @@ function liveView(lengthUs: number, cursorUs: number, endUs: number): TimeView {
 }
 
 /** Extends a range to the right of the present, so that it includes a what-if simulation's result. */
-function withFuture(view: TimeView, endUs: number): TimeView {
-  const { shown } = futureStore.getState();
+function withFuture(session: RunSession, view: TimeView, endUs: number): TimeView {
+  const { shown } = futureStore.get(session);
   if (shown === null) return view;
   const fromUs = Math.max(view.fromUs, endUs - 2 * shown.forUs);
   const neededUs = Math.max((endUs - fromUs) * 0.6, shown.outcome.servedAfterUs * 1.3);
   return { fromUs, toUs: endUs + Math.min(shown.forUs, neededUs) };
 }
 
-function isLargeRun(): boolean {
-  return isLargeCluster(runStore.getState().summary?.nodes.length ?? 0);
+function isLargeRun(session: RunSession): boolean {
+  return isLargeCluster(session.state.summary?.nodes.length ?? 0);
 }
 
-export function chooseRange(mode: TimelineMode, episode: string | null = null): void {
-  cameraStore.setState({ choice: { mode, episode, newestUs: framing.newestUs }, zoom: null });
-  if (mode === 'live' && isPast(runStore.getState())) void resumeFromNow();
+export function chooseRange(
+  session: RunSession,
+  mode: TimelineMode,
+  episode: string | null = null,
+): void {
+  cameraStore.set(session, {
+    choice: { mode, episode, newestUs: renderingOf(session).framing.newestUs },
+    zoom: null,
+  });
+  if (mode === 'live' && isPast(session.state)) void resumeFromNow(session);
 }
 
 /** Keeps the present choice, even if the cursor moves to a time before its failover. */
-export function holdRange(zoom = cameraStore.getState().zoom): void {
-  const { mode, episode, newestUs } = framing;
-  const choice = shareUnchanged(cameraStore.getState().choice, { mode, episode, newestUs });
-  cameraStore.setState({ choice, zoom });
+export function holdRange(session: RunSession, zoom = cameraStore.get(session).zoom): void {
+  const { mode, episode, newestUs } = renderingOf(session).framing;
+  const choice = shareUnchanged(cameraStore.get(session).choice, { mode, episode, newestUs });
+  cameraStore.set(session, { choice, zoom });
 }
 
-function bounds(): TimeBounds {
-  return { startUs: 0, headUs: runClock().headUs + (futureStore.getState().shown?.forUs ?? 0) };
+function bounds(session: RunSession): TimeBounds {
+  return {
+    startUs: 0,
+    headUs: runClock(session).headUs + (futureStore.get(session).shown?.forUs ?? 0),
+  };
 }
 
-function fixView(view: TimeView): void {
-  holdRange({ view, isFollowing: false });
+function fixView(session: RunSession, view: TimeView): void {
+  holdRange(session, { view, isFollowing: false });
 }
 
 /** A live range keeps following the present while the run plays. */
-export function zoomAt(anchorUs: number, factor: number): void {
-  const wasFollowing = cameraStore.getState().zoom?.isFollowing ?? framing.mode === 'live';
-  const isFollowing = wasFollowing && runStore.getState().transport.playing;
-  holdRange({ view: zoomView(currentView(), anchorUs, factor, bounds()), isFollowing });
+export function zoomAt(session: RunSession, anchorUs: number, factor: number): void {
+  const wasFollowing =
+    cameraStore.get(session).zoom?.isFollowing ?? renderingOf(session).framing.mode === 'live';
+  const isFollowing = wasFollowing && session.state.transport.playing;
+  holdRange(session, {
+    view: zoomView(currentView(session), anchorUs, factor, bounds(session)),
+    isFollowing,
+  });
 }
 
 /** Zooms around the cursor if it is visible, otherwise around the centre. */
-export function zoomAtCursor(factor: number): void {
-  const { fromUs, toUs } = currentView();
-  const { cursorUs } = runClock();
-  zoomAt(cursorUs >= fromUs && cursorUs <= toUs ? cursorUs : (fromUs + toUs) / 2, factor);
+export function zoomAtCursor(session: RunSession, factor: number): void {
+  const { fromUs, toUs } = currentView(session);
+  const { cursorUs } = runClock(session);
+  zoomAt(session, cursorUs >= fromUs && cursorUs <= toUs ? cursorUs : (fromUs + toUs) / 2, factor);
 }
 
 /** Pans by a fraction of the visible range. */
-export function panBy(share: number): void {
-  const view = currentView();
-  fixView(panView(view, share * spanUs(view), bounds()));
+export function panBy(session: RunSession, share: number): void {
+  const view = currentView(session);
+  fixView(session, panView(view, share * spanUs(view), bounds(session)));
 }
 
 /**
@@ -199,13 +236,14 @@ export function panBy(share: number): void {
  *
  * @param rootUs the time of the event's first cause
  */
-export function reveal(rootUs: number, atUs: number): void {
-  const view = currentView();
-  if (cameraStore.getState().zoom?.isFollowing === false) {
-    if (atUs < view.fromUs || atUs > view.toUs) fixView(revealTime(view, atUs, bounds()));
+export function reveal(session: RunSession, rootUs: number, atUs: number): void {
+  const view = currentView(session);
+  if (cameraStore.get(session).zoom?.isFollowing === false) {
+    if (atUs < view.fromUs || atUs > view.toUs)
+      fixView(session, revealTime(view, atUs, bounds(session)));
   } else if (rootUs < view.fromUs || atUs > view.toUs)
-    fixView(fitView(rootUs, Math.max(atUs, rootUs + CHAIN_SPAN_MIN_US), bounds()));
-  else if (framing.mode === 'live') fixView(view);
+    fixView(session, fitView(rootUs, Math.max(atUs, rootUs + CHAIN_SPAN_MIN_US), bounds(session)));
+  else if (renderingOf(session).framing.mode === 'live') fixView(session, view);
 }
 
 /**

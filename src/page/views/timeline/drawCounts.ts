@@ -7,8 +7,8 @@
 import type { LargeClusterHistory } from '../../charts/history/LargeClusterHistory.ts';
 import { stackCounts, type StackSpace } from '../../charts/history/stackCounts.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
-import type { Surface } from '../../ui/LiveCanvas.tsx';
 import { statusFill, type Fill } from '../shared/largeCluster/statusFill.ts';
+import type { Surface } from '../../ui/Surface.ts';
 
 interface Layer {
   readonly track: SpanTrack;

@@ -7,23 +7,25 @@ import { indexFromSeq } from '../../charts/timeline/traceChain.ts';
 import type { TraceEvent } from '../../../model/protocol/Trace.ts';
 import { selectionStore } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { perRun } from '../../store/session/scoped.ts';
 
-let cachedFor = '';
-let cached: readonly TraceEvent[] = [];
+const chainOf = perRun(() => ({ cachedFor: '', cached: [] as readonly TraceEvent[] }));
 
 /**
  * Returns the selected event and its causes, oldest first, or an empty list if none is selected.
  */
-export function chosenChain(): readonly TraceEvent[] {
-  const { event } = selectionStore.getState();
-  const { list, epoch } = traceStore.getState();
+export function chosenChain(session: RunSession): readonly TraceEvent[] {
+  const chain = chainOf(session);
+  const { event } = selectionStore.get(session);
+  const { list, epoch } = traceStore.get(session);
   if (event === null) return [];
   const wanted = `${epoch}/${event}`;
-  if (wanted !== cachedFor || cached.length === 0) {
-    cached = list.causesOf(event);
-    cachedFor = wanted;
+  if (wanted !== chain.cachedFor || chain.cached.length === 0) {
+    chain.cached = list.causesOf(event);
+    chain.cachedFor = wanted;
   }
-  return cached;
+  return chain.cached;
 }
 
 /**
@@ -31,11 +33,11 @@ export function chosenChain(): readonly TraceEvent[] {
  * A PFAIL is caused by a missing reply and has no causing event, so for a PFAIL this returns the
  * latest earlier fault on the suspected node.
  */
-export function originFault(): TraceEvent | null {
-  const root = chosenChain()[0];
+export function originFault(session: RunSession): TraceEvent | null {
+  const root = chosenChain(session)[0];
   if (root === undefined) return null;
   if (root.kind.startsWith('fault.')) return root;
-  const { events } = traceStore.getState().list;
+  const { events } = traceStore.get(session).list;
   const subject = root.facts['subject'];
   for (let at = indexFromSeq(events, root.seq) - 1; at >= 0; at--) {
     const event = events[at];
@@ -44,12 +46,12 @@ export function originFault(): TraceEvent | null {
   return null;
 }
 
-export function originMoment(): number | null {
-  return originFault()?.atUs ?? null;
+export function originMoment(session: RunSession): number | null {
+  return originFault(session)?.atUs ?? null;
 }
 
 /** Formats a time relative to the selected event's fault or, without one, as the virtual clock. */
-export function timeSince(atUs: number): string {
-  const originUs = originMoment();
+export function timeSince(session: RunSession, atUs: number): string {
+  const originUs = originMoment(session);
   return originUs === null ? formatClock(atUs) : formatDelta(atUs - originUs);
 }

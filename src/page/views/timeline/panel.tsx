@@ -1,9 +1,9 @@
 import { showFullTimeline } from '../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
-import { runStore } from '../../store/run.ts';
 import { toggleTimeoutSlider } from '../../store/timeoutSlider.ts';
 import { lazyComponent, lazyPart } from '../../ui/lazy.tsx';
 import type { Panel } from '../shared/panels/Panel.ts';
+import type { RunSession } from '../../store/session/session.ts';
 
 /** The timeline's code is loaded right after the first paint. */
 export const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));
@@ -11,9 +11,9 @@ export const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part)
 const camera = lazyPart(() => import('./camera.ts'));
 const RANGES = ['failover', 'whole', 'live'] as const;
 
-function hasTimeout(): boolean {
-  const timeoutMs = runStore.getState().summary?.settings.timeoutMs ?? null;
-  return timeoutMs !== null && !isLessonOpen(lessonStore.getState());
+function hasTimeout(session: RunSession): boolean {
+  const timeoutMs = session.state.summary?.settings.timeoutMs ?? null;
+  return timeoutMs !== null && !isLessonOpen(lessonStore.get(session.workspace));
 }
 
 export const panel: Panel = {
@@ -22,18 +22,18 @@ export const panel: Panel = {
   place: { at: 'bottom' },
   isTall: true,
   render: () => <Timeline />,
-  commands: (t) => [
+  commands: (t, session) => [
     { name: t('timeline.expand'), run: showFullTimeline },
     ...RANGES.map((mode) => ({
       name: t('timeline.rangeCommand', { range: t(`failover.mode_${mode}`) }),
-      run: () => void camera.fetch().then(() => camera.now()?.chooseRange(mode)),
+      run: () => void camera.fetch().then(() => camera.now()?.chooseRange(session, mode)),
     })),
-    ...(hasTimeout()
+    ...(hasTimeout(session)
       ? [
           {
             name: t('timeline.changeTimeout'),
             keywords: 'cluster-node-timeout down-after-milliseconds',
-            run: () => toggleTimeoutSlider(null),
+            run: () => toggleTimeoutSlider(session, null),
           },
         ]
       : []),

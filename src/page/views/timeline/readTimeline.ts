@@ -16,7 +16,6 @@ import { SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { TrackName } from '../../store/layout.ts';
-import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
 import { dropSpans } from './failover/dropSpans.ts';
 import { fullSyncNote, fullSyncRows } from './failover/fullSyncRows.ts';
@@ -53,6 +52,9 @@ import {
   type LoadTrack,
 } from './loadRows.ts';
 import { applicationRows } from './failover/applicationRows.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { perRun } from '../../store/session/scoped.ts';
+import { namesOf } from '../../store/nodeNames.ts';
 
 /**
  * The `player` has three rows with brief labels, and `full` is its expanded form. A `lesson` shows only
@@ -134,9 +136,13 @@ const DEFAULT_ROWS = 3;
 /** With more rows than these beyond the default ones, the timeline scrolls. */
 const EXTRA_ROWS_MAX = 2;
 const ROW_COUNTS = { full: DEFAULT_ROWS, player: DEFAULT_ROWS, lesson: 2, strip: 1, bar: 1 };
-const followed = new FollowedModel();
+const followedOf = perRun((session) => new FollowedModel(session));
 
-export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
+export function readTimeline(
+  session: RunSession,
+  summary: RunSummary,
+  options: TimelineOptions,
+): TimelineData | null {
   const { t, isNarrow, cursorUs, look = 'full', zoom = null, hasLoad = false } = options;
   const tracks = look === 'full' ? (options.tracks ?? []) : [];
   const { episodes } = summary;
@@ -149,15 +155,17 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const episode = (choice.mode === 'failover' && !isPassed ? chosen : undefined) ?? null;
   const isEmpty = choice.mode !== 'whole' && episode === null && part === null;
   const mode = isEmpty ? 'live' : choice.mode;
-  const model = followed.read(part?.steps.flatMap(({ nodes }) => nodes) ?? chosen?.master ?? 0);
+  const model = followedOf(session).read(
+    part?.steps.flatMap(({ nodes }) => nodes) ?? chosen?.master ?? 0,
+  );
   if (model === null) return null;
   const framed = part
     ? framedPart(part, summary)
     : episode && framedOf(episode, viewOfEpisode(episode, episodes, summary, model));
-  const visible = viewOf({ mode, framed }, zoom, cursorUs, summary.nowUs);
+  const visible = viewOf(session, { mode, framed }, zoom, cursorUs, summary.nowUs);
   const view = visible === framed?.view ? visible : rowsRange(visible);
-  const trace = traceStore.getState().list;
-  const seconds = knownSeconds();
+  const trace = traceStore.get(session).list;
+  const seconds = knownSeconds(session);
   const isBrief = look === 'player';
   const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace, isBrief };
   const load = hasLoad && part === null ? chooseLoadTracks(facts, ROW_COUNTS[look]) : [];
@@ -175,9 +183,10 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     rollouts: parts.map(({ key }) => key),
     rolloutKind: (part ?? parts.at(-1))?.rollout.server === undefined ? 'rollout' : 'upgrade',
     detailed: chosen === undefined ? null : episodeKey(chosen),
-    ...(part ? captionsOfPart(t, part) : captionsOf(facts)),
+    ...(part ? captionsOfPart(t, part) : captionsOf(session, facts)),
     ...(load.length > 0 && episode === null && { note: loadNote(facts) }),
-    phaseTracks: episode === null || ROW_COUNTS[look] === 1 ? [] : phaseTracksOf(facts, episode),
+    phaseTracks:
+      episode === null || ROW_COUNTS[look] === 1 ? [] : phaseTracksOf(session, facts, episode),
     phasesTitle: phasesTitle(facts),
     context,
     extraRows: episode === null || look === 'lesson' ? 0 : countExtraRows(context, rows),
@@ -190,10 +199,10 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
 
 type Captions = Pick<TimelineData, 'note' | 'marks'>;
 
-function captionsOf(facts: LaneFacts): Captions {
+function captionsOf(session: RunSession, facts: LaneFacts): Captions {
   const { t, summary, episode } = facts;
   const note = episode === null ? idleNote(facts) : noteOf(t, episode, summary);
-  return { note, marks: axisMarks(facts) };
+  return { note, marks: axisMarks(session, facts) };
 }
 
 function captionsOfPart(t: T, part: RolloutPart): Captions {
@@ -289,10 +298,16 @@ function countExtraRows(context: readonly LaneRow[], { requests }: TimelineRows)
 }
 
 function phaseTracksOf(
+  session: RunSession,
   { t, summary, trace }: LaneFacts,
   episode: Episode,
 ): readonly PhaseTrackRow[] {
-  const rows = phaseTracks(t, episode, phaseRows(t, episode, summary.nowUs, nameOf), nameOf);
+  const rows = phaseTracks(
+    t,
+    episode,
+    phaseRows(session.workspace, t, episode, summary.nowUs, namesOf(session)),
+    namesOf(session),
+  );
   const lengths = rows.map(({ isParallel, startUs, endUs }) =>
     endUs < 0 || isParallel ? 0 : endUs - startUs,
   );

@@ -1,6 +1,6 @@
 /** The expanded timeline's height on a desktop. An ordinary single failover does not change it, and so moves nothing. */
-import { createStore } from 'zustand/vanilla';
 import type { TrackName } from '../../store/layout.ts';
+import { createWorkspaceStore } from '../../store/session/scoped.ts';
 
 interface Needs {
   /** Whether the window is at most 800 px high. */
@@ -14,10 +14,12 @@ interface Needs {
   readonly hasWhatIfs: boolean;
 }
 
-export const neededRowsStore = createStore<Pick<Needs, 'rolloutRows' | 'extraRows'>>()(() => ({
-  rolloutRows: 0,
-  extraRows: 0,
-}));
+export const neededRowsStore = createWorkspaceStore<Pick<Needs, 'rolloutRows' | 'extraRows'>>(
+  () => ({
+    rolloutRows: 0,
+    extraRows: 0,
+  }),
+);
 
 /** The height of a row once tracks are added. */
 const ROW_PX = 20.5;

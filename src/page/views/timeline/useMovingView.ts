@@ -7,12 +7,13 @@ import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { preferSmoothMotion } from '../../store/link/smoothMotion.ts';
-import { runStore } from '../../store/run.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { currentView, knownUs, setFraming } from './camera.ts';
 import type { TimelineData } from './readTimeline.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../store/session/context.ts';
 
 type Times = Readonly<
   Record<'from' | 'span' | 'known' | 'cursor' | 'future-from' | 'future-known', number>
@@ -22,29 +23,31 @@ type Times = Readonly<
 const UNSEEN_SHARE = 1 / 4_000;
 
 export function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData): void {
+  const session = useSession();
+  const workspace = useWorkspace();
   const written = useRef<Times>(null);
   useLayoutEffect(() => {
     const element = plot.current;
     if (element === null) return undefined;
     const update = (): void => {
-      const times = readTimes();
+      const times = readTimes(session);
       if (written.current && movement(element, written.current, times) < UNSEEN_SHARE) return;
       write(element, times);
       written.current = times;
-      preferSmoothMotion();
+      preferSmoothMotion(workspace);
     };
-    setFraming(data);
+    setFraming(session, data);
     update();
-    return onTick(update);
-  }, [plot, data]);
+    return onTick(workspace, update);
+  }, [session, workspace, plot, data]);
 }
 
-function readTimes(): Times {
-  const view = currentView();
-  const endUs = knownUs();
-  const { shown } = futureStore.getState();
-  const { cursorUs, nowUs } = runClock();
-  const isPresent = cursorUs === nowUs && !isPast(runStore.getState());
+function readTimes(session: RunSession): Times {
+  const view = currentView(session);
+  const endUs = knownUs(session);
+  const { shown } = futureStore.get(session);
+  const { cursorUs, nowUs } = runClock(session);
+  const isPresent = cursorUs === nowUs && !isPast(session.state);
   return {
     from: view.fromUs / SECOND_US,
     span: spanUs(view) / SECOND_US,

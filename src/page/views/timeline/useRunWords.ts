@@ -5,13 +5,14 @@ import type { EventSum } from '../../charts/history/EventSums.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import type { TraceEvent } from '../../../model/protocol/Trace.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
-import { useRun } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
 import { largeClusterNow } from '../shared/largeCluster/largeClusterNow.ts';
 import { describeGroup } from '../shared/largeCluster/describeGroup.ts';
 import { actionsLabel, sumText } from './largeEventText.ts';
 import { eventText, faultLabel } from '../shared/labels/eventText.ts';
 import { hasNamedShards } from '../shared/labels/shardNamer.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 export interface RunWords {
   readonly nameOf: (node: number) => string;
@@ -27,6 +28,7 @@ export interface RunWords {
 
 /** Returns event formatters for the current run and language, memoized until either changes. */
 export function useRunWords(): RunWords {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const letters = useRun(({ summary }) =>
@@ -35,26 +37,28 @@ export function useRunWords(): RunWords {
       : null,
   );
   const nodes = useRun((run) => run.summary?.nodes.length ?? 0);
-  const cluster = useRun(() => (isLargeCluster(nodes) ? largeClusterNow() : null));
+  const cluster = useRun(() => (isLargeCluster(nodes) ? largeClusterNow(session) : null));
   return useMemo(() => {
     const letterList = letters?.split('\n');
     const letterOf = letterList ? (shard: number): string => letterList[shard] ?? '–' : null;
     const describeMany =
       cluster && ((group: readonly number[]) => describeGroup(t, cluster, group));
     const sentenceOf = (event: TraceEvent): string =>
-      eventText(event, nameOf, letterOf, t, describeMany ?? undefined);
-    const actionsOf = cluster && actionLabels(t, cluster);
+      eventText(session, event, nameOf, letterOf, t, describeMany ?? undefined);
+    const actionsOf = cluster && actionLabels(session, t, cluster);
     return {
       nameOf,
       textOf: (event) => withSimilarEvents(sentenceOf(event), event, t),
       sumOf: (event, sum) =>
         cluster === null ? '' : sumText(t, cluster, event, sum, sentenceOf(event)),
       faultLabel: (seq) => {
-        const event = traceStore.getState().list.bySeq(seq);
-        return event === undefined ? '' : actionsOf?.(event) || faultLabel(event, nameOf, t);
+        const event = traceStore.get(session).list.bySeq(seq);
+        return event === undefined
+          ? ''
+          : actionsOf?.(event) || faultLabel(session, event, nameOf, t);
       },
     };
-  }, [nameOf, letters, cluster, t]);
+  }, [session, nameOf, letters, cluster, t]);
 }
 
 function withSimilarEvents(sentence: string, { alike = [] }: TraceEvent, t: T): string {
@@ -68,10 +72,14 @@ function withSimilarEvents(sentence: string, { alike = [] }: TraceEvent, t: T): 
  * summary and may summarize hundreds of events. It is rebuilt only if more faults are injected at the
  * same simulated time.
  */
-function actionLabels(t: T, cluster: LargeCluster): (fault: TraceEvent) => string {
+function actionLabels(
+  session: RunSession,
+  t: T,
+  cluster: LargeCluster,
+): (fault: TraceEvent) => string {
   const known = new WeakMap<TraceEvent, { readonly end: number; readonly label: string }>();
   return (fault) => {
-    const { list } = traceStore.getState();
+    const { list } = traceStore.get(session);
     const end = list.firstIndexAt(fault.atUs + 1);
     const kept = known.get(fault);
     const label = kept?.end === end ? kept.label : actionsLabel(t, cluster, list, fault);

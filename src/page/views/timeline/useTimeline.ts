@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useMemo, useSyncExternalStore } from 'react';
-import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { useT } from '../shared/language/useT.ts';
@@ -19,10 +18,12 @@ import { readTimeline, type TimelineData, type TimelineLook } from './readTimeli
 import { useRunWords } from './useRunWords.ts';
 import { showsLoad } from '../../../analysis/runs/headline/showsLoad.ts';
 import { useFailureSubject, useWantedSubject } from '../../store/subject.ts';
+import { useScopedStore, useSession } from '../../store/session/context.ts';
 
 const addedRows = lazyPart(() => import('./addedRows.ts').then((part) => part.withAddedRows));
 
 export function useTimeline(look: TimelineLook): TimelineData | null {
+  const session = useSession();
   const t = useT();
   const isNarrow = useIsNarrow();
   const words = useRunWords();
@@ -34,18 +35,17 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
   const tracks = useLayout((layout) => layout.tracks);
   const focus = useSelection((selection) => selection.node);
   const event = useSelection((selection) => selection.event);
-  const future = useStore(futureStore, ({ shown }) => shown);
+  const future = useScopedStore(futureStore, ({ shown }) => shown);
   const subject = useWantedSubject();
-  const add = useAddedRows(
-    look === 'full' && (tracks.length > 0 || event !== null || future !== null),
-  );
+  const hasAdded = tracks.length > 0 || event !== null || future !== null;
+  const add = useAddedRows(look === 'full' && hasAdded);
   return useSummarized(
     useCallback(
       (summary: RunSummary) => {
         // A lesson never shows future events, because it may ask the learner to predict them.
-        if (look === 'lesson') keepSummary(summary);
-        const latest = latestSummary(summary);
-        const data = readTimeline(hidesRisk ? withoutRisk(latest) : latest, {
+        if (look === 'lesson') keepSummary(session, summary);
+        const latest = latestSummary(session, summary);
+        const data = readTimeline(session, hidesRisk ? withoutRisk(latest) : latest, {
           t,
           choice,
           preferred,
@@ -56,12 +56,14 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           hasLoad: showsLoad(summary, subject),
           tracks,
           ...(add && {
-            add: (rows, facts) => add(rows, facts, { tracks, words, focus, event, future }),
+            add: (rows, facts) =>
+              add(session, rows, facts, { tracks, words, focus, event, future }),
           }),
         });
         return data && withStableRows(data);
       },
       [
+        session,
         t,
         choice,
         preferred,

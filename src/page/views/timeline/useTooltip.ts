@@ -3,6 +3,7 @@ import { formatClock } from '../../../model/base/formatTime.ts';
 import { cursorStore } from '../../store/time/cursor.ts';
 import { traceStore } from '../../store/trace.ts';
 import { useRunWords } from './useRunWords.ts';
+import { useSession } from '../../store/session/context.ts';
 
 /** The distance between the pointer and the tooltip. */
 const GAP_PX = 12;
@@ -15,6 +16,7 @@ export function useTooltip(
   surface: RefObject<HTMLElement | null>,
   tip: RefObject<HTMLElement | null>,
 ): void {
+  const session = useSession();
   const { textOf } = useRunWords();
   useEffect(() => {
     const element = surface.current;
@@ -26,9 +28,11 @@ export function useTooltip(
         .flatMap((one) =>
           one instanceof HTMLElement && element.contains(one) ? [one.dataset] : [],
         );
-      const event = traceStore.getState().list.bySeq(Number(bars.find(({ bar }) => bar)?.['seq']));
+      const event = traceStore
+        .get(session)
+        .list.bySeq(Number(bars.find(({ bar }) => bar)?.['seq']));
       const lines = [...bars.flatMap((bar) => bar['tip'] ?? []), ...(event ? [textOf(event)] : [])];
-      const { hoverAtUs } = cursorStore.getState();
+      const { hoverAtUs } = cursorStore.get(session);
       const text = hoverAtUs === null || buttons !== 0 ? [] : [formatClock(hoverAtUs), ...lines];
       place(box, text.length > 1 ? text.join('\n') : '', clientX, clientY);
     };
@@ -38,7 +42,7 @@ export function useTooltip(
     for (const type of ['pointerleave', 'pointerdown', 'wheel'])
       element.addEventListener(type, () => place(box, '', 0, 0), { ...options, passive: true });
     return () => listening.abort();
-  }, [surface, tip, textOf]);
+  }, [session, surface, tip, textOf]);
 }
 
 /** Places the tooltip above the pointer, on the side of the window that has more space. */

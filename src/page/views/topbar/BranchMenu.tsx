@@ -2,10 +2,10 @@ import { GitBranch } from 'lucide-react';
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT, type T } from '../shared/language/useT.ts';
 import { switchBranch } from '../../store/actions.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import { behaviourOf } from '../../store/behaviourOf.ts';
 import { openPair } from '../../store/compare/compare.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 import styles from './TopBar.module.css';
 
 function nameOf(t: T, id: number): string {
@@ -37,6 +37,7 @@ export function BranchMenu() {
 }
 
 export function BranchItems() {
+  const session = useSession();
   const t = useT();
   const current = useRun((run) => run.transport.branch);
   const setup = useRun((run) => run.setup);
@@ -49,7 +50,7 @@ export function BranchItems() {
           key={id}
           isChosen={id === current}
           leadsTo="main"
-          onSelect={() => switchBranch(id)}
+          onSelect={() => switchBranch(session, id)}
           note={t('topbar.branchFrom', { at: formatClock(forkedAtUs), count: inputs.length })}
         >
           {nameOf(t, id)}
@@ -65,7 +66,7 @@ export function BranchItems() {
               onSelect={() =>
                 openPair([
                   { setup, inputs },
-                  { setup, inputs: inputsOfBranch() },
+                  { setup, inputs: session.inputs },
                 ])
               }
             >

@@ -1,9 +1,9 @@
 import { Server } from 'lucide-react';
-import { useRun } from '../../store/run.ts';
 import { DropMenu } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useT } from '../shared/language/useT.ts';
 import { describeDeployment } from './describeDeployment.ts';
+import { useRun } from '../../store/session/context.ts';
 import styles from './TopBar.module.css';
 
 export const DeploymentItems = lazyComponent(() =>

@@ -17,6 +17,7 @@ import { UserLessonTag } from '../shared/labels/UserLessonTag.tsx';
 import styles from './ExerciseBar.module.css';
 import { MoreMenu } from './MoreMenu.tsx';
 import { SearchButton } from './SearchButton.tsx';
+import { useSession } from '../../store/session/context.ts';
 
 interface ExerciseBarProps {
   /** The exercise's heading and its own controls. */
@@ -26,6 +27,7 @@ interface ExerciseBarProps {
 
 /** The top row of every lesson, lab and challenge. */
 export function ExerciseBar({ children, back }: ExerciseBarProps) {
+  const session = useSession();
   const t = useT();
   const isNarrow = useIsNarrow();
   const isPresenting = useIsPresenting();
@@ -36,7 +38,7 @@ export function ExerciseBar({ children, back }: ExerciseBarProps) {
       aria-label={t('topbar.label')}
       data-room={isPresenting || undefined}
     >
-      {hasPageButtons && canOpenStart() && (
+      {hasPageButtons && canOpenStart(session) && (
         <>
           <Button look="quiet" className={styles.learn} onClick={() => openLearn()}>
             {t('topbar.place_learn')}
@@ -47,7 +49,7 @@ export function ExerciseBar({ children, back }: ExerciseBarProps) {
       <div className={styles.own}>{children}</div>
       {hasPageButtons && (
         <>
-          {canOpenStart() && <SearchButton />}
+          {canOpenStart(session) && <SearchButton />}
           <Button look="quiet" aria-keyshortcuts="Z" onClick={() => setPresenting(true)}>
             <Presentation size={16} aria-hidden />
             <span className={styles.word}>{t('topbar.presentShort')}</span>

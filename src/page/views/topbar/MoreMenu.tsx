@@ -13,7 +13,6 @@ import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openLearn } from '../../store/learn.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
-import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
@@ -23,6 +22,7 @@ import { DeploymentItems } from './DeploymentMenu.tsx';
 import { UndoItems } from '../shared/undo/lazyUndo.ts';
 import { useHasTopBar } from '../shared/runData/useHasTopBar.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
+import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
 
 interface MoreMenuProps {
   readonly isNarrow: boolean;
@@ -53,6 +53,8 @@ export function MoreMenu({ isNarrow, hasSearch }: MoreMenuProps) {
 }
 
 function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const setup = useRun((run) => run.setup);
   const isLive = useRun((run) => run.isLive);
@@ -82,7 +84,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
           <PlaceItems />
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           <DropRule />
-          {!hasTopBar && canOpenStart() && <DeploymentItems />}
+          {!hasTopBar && canOpenStart(session) && <DeploymentItems />}
           {hasBranches && <BranchItems />}
         </>
       )}
@@ -93,7 +95,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
         <DropItem
           note={seed}
           leadsTo="main"
-          onSelect={() => setup && void openRun({ ...setup, seed: randomSeed() })}
+          onSelect={() => setup && void openRun(workspace, { ...setup, seed: randomSeed() })}
         >
           <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
         </DropItem>
@@ -104,14 +106,15 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
 
 /** The places for which a phone's bar and an exercise's bar have no room. */
 function PlaceItems() {
+  const session = useSession();
   const t = useT();
   const isInExercise = useLesson(isLessonOpen);
   return (
     <>
-      {canOpenStart() && (
+      {canOpenStart(session) && (
         <DropItem onSelect={() => openLearn()}>{t('topbar.place_learn')}</DropItem>
       )}
-      {canOpenStart() && !isInExercise && (
+      {canOpenStart(session) && !isInExercise && (
         <DropItem onSelect={() => openPlace('runs')}>{t('topbar.place_runs')}</DropItem>
       )}
       <DropItem onSelect={() => openPlace('test')}>{t('topbar.place_test')}</DropItem>
@@ -130,12 +133,14 @@ function DeploymentSettingsItem() {
 }
 
 function EditCopyItem() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const lesson = useLesson(({ state }) => state?.lesson);
-  if (lesson === undefined || lesson.challenge !== undefined || !canOpenStart()) return null;
-  const isDraft = editedLessonStore.getState().lesson === lesson;
+  if (lesson === undefined || lesson.challenge !== undefined || !canOpenStart(session)) return null;
+  const isDraft = editedLessonStore.get(workspace).lesson === lesson;
   return (
-    <DropItem onSelect={() => loadEditor((editor) => editor.editLesson(lesson))}>
+    <DropItem onSelect={() => loadEditor((editor) => editor.editLesson(workspace, lesson))}>
       {t(isDraft ? 'lessonEditor.edit' : 'lessonEditor.editCopy')}
     </DropItem>
   );

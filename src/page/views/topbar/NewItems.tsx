@@ -10,25 +10,30 @@ import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openLab } from '../../store/openLab.ts';
 import { DropItem, DropSub } from '../../ui/DropMenu.tsx';
 import { scenarioTitle } from '../shared/labels/scenarioTitle.ts';
+import type { Workspace } from '../../store/session/session.ts';
+import { useWorkspace } from '../../store/session/context.ts';
 
 const DEFAULTS = MODES.map((mode) => DEFAULT_DEPLOYMENTS[mode]);
 
 /** The items of the *New* menu: deployments, the empty lab and a lesson. */
 export function NewItems() {
+  const workspace = useWorkspace();
   const t = useT();
   const isInExercise = useLesson(isLessonOpen);
   return (
     <>
-      {DEFAULTS.map(itemOf)}
+      {DEFAULTS.map((setup) => itemOf(workspace, setup))}
       <DropSub title={t('topbar.sandboxes')}>
-        {SANDBOXES.filter((setup) => !DEFAULTS.includes(setup)).map(itemOf)}
+        {SANDBOXES.filter((setup) => !DEFAULTS.includes(setup)).map((setup) =>
+          itemOf(workspace, setup),
+        )}
       </DropSub>
       <DropItem onSelect={() => openDialog('setup')}>{t('topbar.custom')}</DropItem>
-      <DropItem leadsTo="main" onSelect={() => void openLab()}>
+      <DropItem leadsTo="main" onSelect={() => void openLab(workspace)}>
         {scenarioTitle('lab')}
       </DropItem>
       {!isInExercise && (
-        <DropItem onSelect={() => loadEditor((editor) => editor.makeLesson())}>
+        <DropItem onSelect={() => loadEditor((editor) => editor.makeLesson(workspace))}>
           {t('lessonEditor.make')}
         </DropItem>
       )}
@@ -36,9 +41,13 @@ export function NewItems() {
   );
 }
 
-function itemOf(setup: CountedSetup) {
+function itemOf(workspace: Workspace, setup: CountedSetup) {
   return (
-    <DropItem key={setup.scenario} leadsTo="main" onSelect={() => void openNewRun(setup)}>
+    <DropItem
+      key={setup.scenario}
+      leadsTo="main"
+      onSelect={() => void openNewRun(workspace, setup)}
+    >
       {scenarioTitle(setup.scenario)}
     </DropItem>
   );

@@ -1,9 +1,9 @@
 import { openPlace, PLACES, useLayout, usePlace, type PlaceName } from '../../store/layout.ts';
 import { openLearn } from '../../store/learn.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useT } from '../shared/language/useT.ts';
+import { useRun } from '../../store/session/context.ts';
 import styles from './TopBar.module.css';
 
 const Progress = lazyComponent(

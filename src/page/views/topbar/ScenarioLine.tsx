@@ -2,7 +2,6 @@ import { useT } from '../shared/language/useT.ts';
 import { BUILT_IN_SCENARIOS } from '../../../content/scenarios/builtInScenarios.ts';
 import { useLayout } from '../../store/layout.ts';
 import { openLearn } from '../../store/learn.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { BackButton } from '../shared/controls/BackButton.tsx';
 import { scenarioOf, scenarioTitle } from '../shared/labels/scenarioTitle.ts';
@@ -11,12 +10,14 @@ import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import styles from './ScenarioLine.module.css';
 import { openScenario, serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
+import { useRun, useWorkspace } from '../../store/session/context.ts';
 
 /**
  * Describes the open scenario, with a selector for the setting that determines its outcome. Each
  * variant is a separate run, so selecting one starts from the beginning.
  */
 export function ScenarioLine() {
+  const workspace = useWorkspace();
   const t = useT();
   const run = useRun(({ setup, isLive }) => (isLive ? '' : (setup?.scenario ?? '')));
   const language = useLanguage();
@@ -44,7 +45,7 @@ export function ScenarioLine() {
               key={setup.scenario}
               className={styles.choice}
               aria-pressed={setup.scenario === run}
-              onClick={() => void openScenario(setup, inputs, server)}
+              onClick={() => void openScenario(workspace, setup, inputs, server)}
             >
               {label?.[language]}
             </Button>

@@ -8,9 +8,10 @@ import {
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { commonServer } from '../../store/nodeServers.ts';
 import { notify } from '../../store/notices.ts';
-import { useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropSub } from '../../ui/DropMenu.tsx';
 import { describeServer } from './describeDeployment.ts';
+import type { Workspace } from '../../store/session/session.ts';
+import { useRun, useWorkspace } from '../../store/session/context.ts';
 
 /** The line that says what each server changes in a failover. */
 const ABOUT: Readonly<Record<ServerName, StringKey>> = {
@@ -24,6 +25,7 @@ const ABOUT: Readonly<Record<ServerName, StringKey>> = {
 
 /** The submenu that names the server that the nodes run now, and replays the run on another one. */
 export function ServerItems() {
+  const workspace = useWorkspace();
   const t = useT();
   const server = useRun(serverOfRun);
   const current = useRun(commonServer);
@@ -37,7 +39,7 @@ export function ServerItems() {
           isChosen={one === server}
           description={t(ABOUT[one])}
           leadsTo="main"
-          onSelect={() => choose(one)}
+          onSelect={() => choose(workspace, one)}
         >
           {SERVER_LABELS[one]}
         </DropItem>
@@ -46,9 +48,9 @@ export function ServerItems() {
   );
 }
 
-function choose(server: ServerName): void {
+function choose(workspace: Workspace, server: ServerName): void {
   import('../../store/switchServer.ts').then(
-    ({ switchServer }) => switchServer(server),
+    ({ switchServer }) => switchServer(workspace, server),
     () => notify('notLoaded', 'bad'),
   );
 }

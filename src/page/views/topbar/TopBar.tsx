@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { copyText } from '../../store/clipboard.ts';
 import { openDialog, usePlace } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useT } from '../shared/language/useT.ts';
 import { UndoButtons } from '../shared/undo/lazyUndo.ts';
@@ -12,6 +11,7 @@ import { ModeButtons } from './Modes.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { Places } from './Places.tsx';
 import { SearchButton } from './SearchButton.tsx';
+import { useRun } from '../../store/session/context.ts';
 import styles from './TopBar.module.css';
 
 interface TopBarProps {

@@ -5,10 +5,11 @@ import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../shared/language/useT.ts';
 import type { Effect, RemedyResult } from '../../../model/protocol/Diagnosis.ts';
 import { describeOutcome } from '../../../text/sentences/diagnosis/effectWords.ts';
-import { useRun } from '../../store/run.ts';
 import { offersUndo } from '../../store/undo/offersUndo.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 import styles from './Tried.module.css';
 
 interface Props {
@@ -42,8 +43,8 @@ export function RemedyButton({ action, prediction, onApply, children }: Props) {
 }
 
 /** Tested harm is stated beside its button, so it needs confirmation only in a run without Undo. */
-export function asksFirst(prediction: RemedyResult | null): boolean {
-  return prediction !== null && isHarmful(prediction.effect) && !offersUndo();
+export function asksFirst(session: RunSession, prediction: RemedyResult | null): boolean {
+  return prediction !== null && isHarmful(prediction.effect) && !offersUndo(session);
 }
 
 /** `request` applies a remedy or, if it may lose data untested or `asksFirst`, opens `dialog`, which the caller renders. */
@@ -52,6 +53,7 @@ export function useConfirmation(
   { prediction, mayLoseData }: Pick<RepairButton, 'prediction' | 'mayLoseData'>,
   onApply: () => void,
 ): { readonly request: () => void; readonly dialog: ReactNode } {
+  const session = useSession();
   const t = useT();
   const [isAsking, setAsking] = useState(false);
   const isWarned = prediction !== null && isHarmful(prediction.effect);
@@ -81,7 +83,10 @@ export function useConfirmation(
       </div>
     </Modal>
   );
-  return { request: asksFirst(prediction) || mayLoseData ? () => setAsking(true) : apply, dialog };
+  return {
+    request: asksFirst(session, prediction) || mayLoseData ? () => setAsking(true) : apply,
+    dialog,
+  };
 }
 
 function titleOf({ lostWrites, lostKeys }: Effect): 'diagnosis.loseTitle' | 'diagnosis.riskTitle' {

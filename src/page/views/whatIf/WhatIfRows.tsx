@@ -5,6 +5,7 @@ import { showFuture } from '../../store/time/future.ts';
 import { describeProgress } from '../../../text/sentences/diagnosis/diagnosisWords.ts';
 import styles from './Tried.module.css';
 import { TriedNote, TriedTitle } from './WhatIfColumn.tsx';
+import { useSession } from '../../store/session/context.ts';
 
 /** One row in the list of what-if results. */
 export interface WhatIfRow {
@@ -163,11 +164,15 @@ function Scale({ watchedUs }: Pick<Props, 'watchedUs'>) {
 
 /** Shows this row's what-if simulation on the timeline while the component is mounted. */
 function useFutureOf(row: WhatIfRow | undefined, atUs: number, forUs: number): void {
+  const session = useSession();
   const t = useT();
   const outcome = row?.future;
   const label = row === undefined ? '' : t('diagnosis.copyWith', { what: row.name });
   useEffect(() => {
-    showFuture(outcome?.events ? { atUs, forUs, events: outcome.events, outcome, label } : null);
-  }, [outcome, label, atUs, forUs]);
-  useEffect(() => () => showFuture(null), []);
+    showFuture(
+      session,
+      outcome?.events ? { atUs, forUs, events: outcome.events, outcome, label } : null,
+    );
+  }, [session, outcome, label, atUs, forUs]);
+  useEffect(() => () => showFuture(session, null), [session]);
 }

@@ -6,8 +6,6 @@ import { FIRST_PROMPTS } from '../../../model/protocol/terminal/TerminalView.ts'
 import type { ConsoleCompletion } from '../../store/console/completeCommand.ts';
 import { clearConsole, rememberLine, useConsole } from '../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../store/console/interruptConsole.ts';
-import { askHost } from '../../store/link/link.ts';
-import { useRun } from '../../store/run.ts';
 import { pressKey, rememberShellLine, typeText } from '../../store/terminal/terminalActions.ts';
 import { findView, useTerminals } from '../../store/terminal/terminals.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -17,18 +15,21 @@ import { CommandUnderWay } from './console/CommandUnderWay.tsx';
 import { LineInput } from './input/LineInput.tsx';
 import { Unread } from './input/Unread.tsx';
 import { findProgramPrompt } from './log/listRows.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 /** Most commands end sooner than this, and the Stop button would only flash. */
 const STOP_DELAY_MS = 400;
 
 /** The text box of a terminal in the shell, whichever program reads it. */
 export function ShellInput({ terminal }: { readonly terminal: number }) {
+  const session = useSession();
   const t = useT();
   const first = useRun(({ setup }) => FIRST_PROMPTS[setup?.lab ? 'lab' : 'clients']);
   const { reader, prompt, isIdle, hasJob, unreadCount } = useTerminals(
-    useShallow(() => readStatus(terminal, first)),
+    useShallow(() => readStatus(session, terminal, first)),
   );
-  const unread = useTerminals(useShallow(() => findView(terminal)?.unread ?? []));
+  const unread = useTerminals(useShallow(() => findView(session, terminal)?.unread ?? []));
   const sent = useTerminals(
     useShallow((state) =>
       state.sent.flatMap((one) => (one.terminal === terminal ? (one.text ?? []) : [])),
@@ -45,15 +46,15 @@ export function ShellInput({ terminal }: { readonly terminal: number }) {
   async function submit(text: string): Promise<string | null> {
     if (text.length > TYPED_CHARS_MAX)
       return t('workbench.tooLong', { chars: text.length, max: TYPED_CHARS_MAX });
-    (isRedis ? rememberLine : rememberShellLine)(text);
-    return (await typeText(terminal, text)) ? null : t('workbench.notSent');
+    (isRedis ? rememberLine : rememberShellLine)(session, text);
+    return (await typeText(session, terminal, text)) ? null : t('workbench.notSent');
   }
 
   function onControl(key: TerminalKey): boolean {
     if (key === 'suspend' && reader === 'shell') return false;
-    if (key === 'clear' && terminal === 1) clearConsole();
-    if (key !== 'interrupt' || !isIdle || sent.length > 0) void pressKey(terminal, key);
-    else if (terminal === 1) interruptConsole();
+    if (key === 'clear' && terminal === 1) clearConsole(session);
+    if (key !== 'interrupt' || !isIdle || sent.length > 0) void pressKey(session, terminal, key);
+    else if (terminal === 1) interruptConsole(session);
     return true;
   }
 
@@ -64,7 +65,7 @@ export function ShellInput({ terminal }: { readonly terminal: number }) {
       prompt={sent.length > 0 ? '' : prompt}
       history={isRedis ? redisHistory : shellHistory}
       node={isRedis ? node : null}
-      complete={reader === 'shell' ? (line) => completeInShell(terminal, line) : undefined}
+      complete={reader === 'shell' ? (line) => completeInShell(session, terminal, line) : undefined}
       end={
         canStop && (
           <Button onClick={() => onControl('interrupt')}>
@@ -80,8 +81,8 @@ export function ShellInput({ terminal }: { readonly terminal: number }) {
   );
 }
 
-function readStatus(terminal: number, firstPrompt: string) {
-  const view = findView(terminal);
+function readStatus(session: RunSession, terminal: number, firstPrompt: string) {
+  const view = findView(session, terminal);
   return {
     reader: view?.reader ?? 'shell',
     prompt: view === undefined ? firstPrompt : view.prompt + findProgramPrompt(view),
@@ -92,10 +93,11 @@ function readStatus(terminal: number, firstPrompt: string) {
 }
 
 async function completeInShell(
+  session: RunSession,
   terminal: number,
   line: string,
 ): Promise<readonly ConsoleCompletion[]> {
-  const answer = await askHost('terminal.complete', { terminal, line });
+  const answer = await session.ask('terminal.complete', { terminal, line });
   if (!answer.ok) return [];
   const { start, words } = answer.value;
   return words.map((word) => ({ word, line: line.slice(0, start) + word }));

@@ -2,7 +2,6 @@ import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { escapeHidden } from '../../../model/base/bidiIsolate.ts';
 import { useT } from '../shared/language/useT.ts';
-import { useRun } from '../../store/run.ts';
 import { INPUT_ID } from '../../store/terminal/inputFocus.ts';
 import { closeTerminal, pressKey } from '../../store/terminal/terminalActions.ts';
 import { findView, useTerminals } from '../../store/terminal/terminals.ts';
@@ -13,9 +12,9 @@ import { ManualStep } from './ManualStep.tsx';
 import { ShellInput } from './ShellInput.tsx';
 import styles from './Terminal.module.css';
 import { Terminal } from './Terminal.tsx';
-import { askHost } from '../../store/link/link.ts';
 import { useMachineName } from './machines/useMachineName.ts';
 import { layoutOf, useLesson } from '../../store/lesson/lesson.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 interface ShellViewProps {
   readonly terminal: number;
@@ -24,17 +23,18 @@ interface ShellViewProps {
 
 /** A terminal in the simulated shell. */
 export function ShellView({ terminal, hasTitle }: ShellViewProps) {
+  const session = useSession();
   const t = useT();
-  const command = useTerminals(() => findView(terminal)?.command ?? '');
-  const editing = useTerminals(() => findView(terminal)?.editing ?? null);
-  const isUnused = useTerminals(() => findView(terminal) === undefined);
-  const machine = useTerminals(() => findView(terminal)?.machine ?? 0);
+  const command = useTerminals(() => findView(session, terminal)?.command ?? '');
+  const editing = useTerminals(() => findView(session, terminal)?.editing ?? null);
+  const isUnused = useTerminals(() => findView(session, terminal) === undefined);
+  const machine = useTerminals(() => findView(session, terminal)?.machine ?? 0);
   const machineName = useMachineName(machine);
   const isLab = useRun(({ setup }) => setup?.lab);
   const isExercise = useLesson(layoutOf) === 'workbench';
   useEffect(() => restoreLostFocus, [editing]);
   // This query makes the worker load the shell before the first line is typed.
-  useEffect(() => void askHost('terminal.files', { machine: 0 }), []);
+  useEffect(() => void session.ask('terminal.files', { machine: 0 }), [session]);
   const head = hasTitle && (
     <>
       <span className={styles.command}>
@@ -45,7 +45,7 @@ export function ShellView({ terminal, hasTitle }: ShellViewProps) {
       <IconButton
         label={t(terminal === 1 ? 'workbench.resetTerminal' : 'workbench.closeTerminal')}
         icon={<X size={14} />}
-        onClick={() => void closeTerminal(terminal)}
+        onClick={() => void closeTerminal(session, terminal)}
       />
     </>
   );
@@ -53,7 +53,7 @@ export function ShellView({ terminal, hasTitle }: ShellViewProps) {
     <FileEditor
       key={editing}
       file={{ machine, path: editing }}
-      onClose={() => void pressKey(terminal, 'closeEditor')}
+      onClose={() => void pressKey(session, terminal, 'closeEditor')}
     />
   );
   return (

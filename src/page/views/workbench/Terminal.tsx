@@ -1,6 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { useT } from '../shared/language/useT.ts';
 import { activateTerminal } from '../../store/terminal/terminals.ts';
+import { useSession } from '../../store/session/context.ts';
 import styles from './Terminal.module.css';
 
 interface TerminalProps {
@@ -13,13 +14,14 @@ interface TerminalProps {
 
 /** The frame of a terminal, around its log and its text box. */
 export function Terminal({ terminal, head, editor, children }: TerminalProps) {
+  const session = useSession();
   const t = useT();
   return (
     <section
       className={styles.terminal}
       aria-label={t('workbench.terminal', { number: terminal })}
       data-terminal
-      onFocusCapture={() => activateTerminal(terminal)}
+      onFocusCapture={() => activateTerminal(session, terminal)}
     >
       {editor || (head && <div className={styles.head}>{head}</div>)}
       <div

@@ -8,6 +8,7 @@ import { IconButton } from '../../ui/IconButton.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import styles from './Workbench.module.css';
 import { useMachineName } from './machines/useMachineName.ts';
+import { useSession } from '../../store/session/context.ts';
 
 interface TerminalTabsProps {
   /** The open terminals, the active one first. */
@@ -19,6 +20,7 @@ interface TerminalTabsProps {
 const NAMED_MAX = 3;
 
 export function TerminalTabs({ open, shown }: TerminalTabsProps) {
+  const session = useSession();
   const t = useT();
   const isSplit = useTerminals((state) => state.isSplit);
   const isNarrow = useIsNarrow();
@@ -47,7 +49,7 @@ export function TerminalTabs({ open, shown }: TerminalTabsProps) {
                 aria-label={t('workbench.terminal', { number: terminal })}
                 aria-selected={shown.includes(terminal)}
                 tabIndex={terminal === active ? 0 : -1}
-                onClick={() => showTerminal(terminal)}
+                onClick={() => showTerminal(session, terminal)}
                 onKeyDown={moveFocus}
               >
                 {terminal}
@@ -61,14 +63,14 @@ export function TerminalTabs({ open, shown }: TerminalTabsProps) {
       <IconButton
         label={t('workbench.new')}
         icon={<Plus size={16} />}
-        onClick={() => openTerminal()}
+        onClick={() => openTerminal(session)}
       />
       {open.length > 1 && !isNarrow && (
         <IconButton
           label={t('workbench.split')}
           icon={<Rows2 size={16} />}
           pressed={isSplit}
-          onClick={() => terminalStore.setState({ isSplit: !isSplit })}
+          onClick={() => terminalStore.set(session, { isSplit: !isSplit })}
         />
       )}
     </>
@@ -76,11 +78,13 @@ export function TerminalTabs({ open, shown }: TerminalTabsProps) {
 }
 
 function TabName({ terminal, isShown }: { readonly terminal: number; readonly isShown: boolean }) {
+  const session = useSession();
   const program = useTerminals(
-    () => /^(?:\S*\/)?([\w.-]{1,16})/.exec(findView(terminal)?.command ?? '')?.[1],
+    () => /^(?:\S*\/)?([\w.-]{1,16})/.exec(findView(session, terminal)?.command ?? '')?.[1],
   );
   const name =
-    useMachineName(useTerminals(() => findView(terminal)?.machine ?? 0)) || (!isShown && program);
+    useMachineName(useTerminals(() => findView(session, terminal)?.machine ?? 0)) ||
+    (!isShown && program);
   return name && <span>{name}</span>;
 }
 

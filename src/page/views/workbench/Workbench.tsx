@@ -20,7 +20,8 @@ import styles from './Workbench.module.css';
 import { MachineMenu } from './machines/MachineMenu.tsx';
 import { AddressQuestion } from './machines/AddressQuestion.tsx';
 import { findPractice } from '../../store/findPractice.ts';
-import { useRun } from '../../store/run.ts';
+import type { RunSession } from '../../store/session/session.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 const Program = lazyComponent(() => import('./program/Program.tsx').then((part) => part.Program));
 const ProgramBar = lazyComponent(() =>
@@ -35,8 +36,9 @@ const LabSteps = onDemandComponent(() =>
 
 /** Holds whatever the user types: the terminals, a file or an application. */
 export function Workbench() {
+  const session = useSession();
   const t = useT();
-  const hasShell = useLesson(offersShell);
+  const hasShell = useLesson(() => offersShell(session));
   const hasSteps = useLesson(layoutOf) === 'workbench';
   const hasParts = hasShell && !hasSteps && EMBEDDING === null;
   const part = useLayout(({ workbenchPart }) => (hasParts ? workbenchPart : 'terminal'));
@@ -45,7 +47,7 @@ export function Workbench() {
   const practice = useRun(({ setup }) => findPractice(setup?.scenario));
   const isNarrow = useIsNarrow();
   const count = useTerminals(({ isSplit }) => (isSplit && !isNarrow ? 2 : 1));
-  const open = useTerminals(useShallow(listTerminals));
+  const open = useTerminals(useShallow(() => listTerminals(session)));
   const shown = showsFiles ? [] : open.slice(0, count).toSorted((a, b) => a - b);
   const close = !isNarrow && !hasSteps && EMBEDDING === null && (
     <IconButton label={t('workbench.close')} icon={<X size={16} />} onClick={closeWorkbench} />
@@ -62,7 +64,9 @@ export function Workbench() {
             options={WORKBENCH_PARTS}
             value={part}
             nameOf={(one) => t(one === 'terminal' ? 'app.terminal' : 'program.title')}
-            onChange={(one) => (one === 'terminal' ? openWorkbench() : showWorkbench(one))}
+            onChange={(one) =>
+              one === 'terminal' ? openWorkbench(session) : showWorkbench(session, one)
+            }
           />
         )}
         <div className={styles.middle}>
@@ -73,7 +77,7 @@ export function Workbench() {
           <Button
             look="quiet"
             aria-pressed={showsFiles}
-            onClick={showsFiles ? openWorkbench : showFiles}
+            onClick={showsFiles ? () => openWorkbench(session) : () => showFiles(session)}
           >
             {t('files.title')}
           </Button>
@@ -98,8 +102,8 @@ export function Workbench() {
   );
 }
 
-function showFiles(): void {
-  terminalStore.setState({ showsFiles: true });
+function showFiles(session: RunSession): void {
+  terminalStore.set(session, { showsFiles: true });
 }
 
 function closeWorkbench(): void {

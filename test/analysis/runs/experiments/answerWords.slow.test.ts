@@ -13,7 +13,6 @@ import { faultsOf, singleFaults } from '../../../../src/analysis/runs/experiment
 import { readFaults } from '../../../../src/model/formats/faults/readFaults.ts';
 import { readSettings } from '../../../../src/model/formats/settings/readSettings.ts';
 import { builtInQuestion } from '../../../../src/analysis/runs/experiments/builtInQuestions.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import {
   chooseSeeds,
   chooseTopic,
@@ -31,6 +30,7 @@ import {
   describeSequence,
 } from '../../../../src/text/sentences/manyRuns/describeQuestion.ts';
 import { answered, questionOf, DEFAULT_CLUSTER, valueOf } from '../../../support/manyRuns.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 function words(language: 'en' | 'zh' = 'en') {
   addStrings(language, { runs: language === 'en' ? english : chinese });
@@ -119,13 +119,13 @@ test.each(['en', 'zh'] as const)(
 );
 
 test('choosing a built-in question keeps a seed count that the user typed, and otherwise sets its own', () => {
-  runStore.setState({ setup: DEFAULT_CLUSTER });
-  chooseTopic('grow');
+  workspace.session.setState({ setup: DEFAULT_CLUSTER });
+  chooseTopic(workspace, 'grow');
   expect(manyRunsStore.getState().question?.seeds).toBe(5);
 
-  chooseSeeds({ seeds: 10 });
-  chooseSeeds({ firstSeed: 7 });
-  chooseTopic('timeout');
+  chooseSeeds(workspace, { seeds: 10 });
+  chooseSeeds(workspace, { firstSeed: 7 });
+  chooseTopic(workspace, 'timeout');
 
   expect(manyRunsStore.getState().question).toMatchObject({ seeds: 10, firstSeed: 7 });
   manyRunsStore.setState(manyRunsStore.getInitialState(), true);

@@ -16,6 +16,7 @@ import { server, traffic, WALKS } from './walks.ts';
 import { NO_WORKLOAD } from '../../../../src/model/protocol/RunSetup.ts';
 import { terminalRuntime } from '../../../../src/simulator/engine/clients/terminalRuntime.ts';
 import { failoversOf } from '../../../../src/model/protocol/failover/episodeSources.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const summaryOf = ({ world, events }: RecordedRun) => summarize(world, events);
 
@@ -133,7 +134,7 @@ test.each<WorldInput>([
 test('observing a lab does not change it', () => {
   const steps = WALKS['sentinel'] ?? [];
   const observed = play([]);
-  for (const step of steps) openPage(play([step], observed), 0);
+  for (const step of steps) openPage(workspace.session, play([step], observed), 0);
   expect(hashWorld(observed.world)).toBe(hashWorld(play(steps).world));
 });
 

@@ -7,9 +7,10 @@ import { english as headline } from '../../../../src/text/sentences/headline/eng
 import { english as runResult } from '../../../../src/text/sentences/runResult/english.ts';
 import { titleOfResult } from '../../../../src/text/sentences/runResult/titleOfResult.ts';
 import { isAtSharedOpening } from '../../../../src/page/store/headline/sharedOpening.ts';
-import { runStore, type RunState } from '../../../../src/page/store/run.ts';
+import type { RunState } from '../../../../src/page/store/run.ts';
 import { scriptedRun } from '../../../support/cardsOf.ts';
 import { runOf } from '../../../support/pairs/pairBench.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 addStrings('en', { headline, runResult });
 
@@ -38,7 +39,7 @@ test('a run that is too long has no result, instead of a partial one', () => {
 test('only a shared run that is no exercise opens with its result', () => {
   const { setup, inputs } = runOf(['8 kill A'], '');
   const branches = [{ id: 0, inputs }] as unknown as RunState['branches'];
-  const run = { ...runStore.getState(), setup, branches, sharedAtUs: 0 };
+  const run = { ...workspace.session.state, setup, branches, sharedAtUs: 0 };
 
   expect(isAtSharedOpening(run)).toBe(true);
   expect(isAtSharedOpening({ ...run, sharedAtUs: null })).toBe(false);

@@ -3,8 +3,9 @@ import { SlideKeys, parentOrigin } from '../../../../src/page/app/embed/embedMes
 import { TAKEOVER } from '../../../../src/content/lessons/failover/takeover.ts';
 import { readEmbedding } from '../../../../src/page/store/embedding.ts';
 import { lessonStore } from '../../../../src/page/store/lesson/lesson.ts';
+import { workspace } from '../../../support/workspace.ts';
 
-afterEach(() => lessonStore.setState({ state: null }));
+afterEach(() => lessonStore.set(workspace, { state: null }));
 
 test('?embed selects the panels beside the topology view', () => {
   expect(readEmbedding('?lang=zh')).toBeNull();
@@ -25,8 +26,11 @@ test('messages are sent only to the embedding page', () => {
 function slides(at: number) {
   const given: object[] = [];
   let nowMs = 0;
-  const keys = new SlideKeys({ post: (message) => given.push(message), nowMs: () => nowMs });
-  lessonStore.setState({ state: { lesson: TAKEOVER, at } as never });
+  const keys = new SlideKeys(workspace, {
+    post: (message) => given.push(message),
+    nowMs: () => nowMs,
+  });
+  lessonStore.set(workspace, { state: { lesson: TAKEOVER, at } as never });
   return { keys, given, wait: (ms: number) => (nowMs += ms) };
 }
 

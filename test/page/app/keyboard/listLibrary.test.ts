@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { listLibrary } from '../../../../src/page/app/keyboard/listLibrary.ts';
 import { english } from '../../../../src/page/app/strings/words.ts';
 import { addStrings, translatorFor } from '../../../../src/text/i18n/translate.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 addStrings('en', english);
 
@@ -22,7 +23,7 @@ test.each([
     miniature: null,
   }));
 
-  const rows = listLibrary(translatorFor('en'), 'en', saved).findRelated(query);
+  const rows = listLibrary(workspace, translatorFor('en'), 'en', saved).findRelated(query);
 
   expect(NAMES.filter((name) => rows.some((row) => row.name.endsWith(name)))).toEqual(expected);
 });

@@ -6,6 +6,7 @@ import { keyPrefixForFile } from '../../../../src/text/i18n/keyPrefixForFile.ts'
 import { openConsole } from '../../../../src/page/store/console/openConsole.ts';
 import { showLoss } from '../../../../src/page/store/showLoss.ts';
 import { listFiles } from '../../../support/tidy/SourceFile.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const names = PANELS.map((panel): string => panel.name);
 
@@ -39,8 +40,8 @@ test('no two panels share a name or a key', () => {
 
 test('the panels that the store opens exist', () => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
-  openConsole(0);
+  openConsole(workspace.session, 0);
   expect(names).toContain(layoutStore.getState().sheetTab);
-  showLoss();
+  showLoss(workspace.session);
   expect(names).toContain(layoutStore.getState().centreTab);
 });

@@ -2,23 +2,23 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { adaptToSlowComputer } from '../../../../src/page/app/startup/adaptToSlowComputer.ts';
 import type { ToHost } from '../../../../src/model/protocol/messages.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { emptySummary } from '../../../support/emptySummary.ts';
+import { workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 test('three slow renders in a row ask for fewer summaries, until three are fast', async () => {
   let nowMs = 0;
   let isSlowPage = false;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());
-  onTestFinished(adaptToSlowComputer());
+  onTestFinished(adaptToSlowComputer(workspace));
   const postMessage = (message: ToHost): void => {
     if (message.name === 'view.subscribe') isSlowPage = message.payload.isSlowPage === true;
   };
-  void connectHost({ onmessage: null, onerror: null, postMessage });
+  void connectHost(workspace, { onmessage: null, onerror: null, postMessage });
   const isSlowAfter = async (...costsMs: number[]): Promise<boolean> => {
     for (const costMs of costsMs) {
-      runStore.setState({ summary: { ...emptySummary } });
+      workspace.session.setState({ summary: { ...emptySummary } });
       queueMicrotask(() => (nowMs += costMs));
       await setImmediate();
     }

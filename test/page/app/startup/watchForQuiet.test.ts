@@ -1,9 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watchForQuiet } from '../../../../src/page/app/startup/watchForQuiet.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 function playWith(legsLeft: number): void {
-  runStore.setState({ transport: { ...runStore.getState().transport, playing: true, legsLeft } });
+  workspace.session.setState({
+    transport: { ...workspace.session.state.transport, playing: true, legsLeft },
+  });
 }
 
 test('background work waits for a pause in the input, and for the end of slow motion', async () => {
@@ -11,7 +13,7 @@ test('background work waits for a pause in the input, and for the end of slow mo
   onTestFinished(() => void vi.useRealTimers());
   const page = new EventTarget();
   let isQuiet = false;
-  void watchForQuiet(page)().then(() => (isQuiet = true));
+  void watchForQuiet(workspace, page)().then(() => (isQuiet = true));
 
   for (const type of ['keydown', 'pointerdown']) {
     page.dispatchEvent(new Event(type));

@@ -2,10 +2,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { ToHost, ToPage } from '../../../../src/model/protocol/messages.ts';
 import { openRun } from '../../../../src/page/store/actions.ts';
 import { finishAndCheck } from '../../../../src/page/store/application/finishAndCheck.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { applicationSetup } from '../../../support/ApplicationRun.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 /** Sends no summary until the second step of a finish, like a busy worker. */
 class LateHost extends QuickHost {
@@ -27,14 +27,14 @@ class LateHost extends QuickHost {
 test('Finish and check reaches its result although the summaries are late', async () => {
   const host = new LateHost();
   onTestFinished(() => host.terminate());
-  const isReady = connectHost(host);
+  const isReady = connectHost(workspace, host);
   host.host.start();
   await isReady;
   const source = `const request = (redis) => redis.incr('n');
     async function finalCheck(history, redis) { history.expect((await redis.get('n')) === null); }`;
-  await openRun(applicationSetup(source, 'mode replication; replicas 0'));
+  await openRun(workspace, applicationSetup(source, 'mode replication; replicas 0'));
 
-  await finishAndCheck();
+  await finishAndCheck(workspace.session);
 
-  expect(runStore.getState().summary?.application?.verdict).toBe('broken');
+  expect(workspace.session.state.summary?.application?.verdict).toBe('broken');
 });

@@ -11,9 +11,9 @@ import {
 import { workOn } from '../../../../src/page/store/homework/ownWork.ts';
 import { bestMark } from '../../../../src/page/store/lesson/lessonsDone.ts';
 import { leaveLesson, playLesson } from '../../../../src/page/store/lesson/playLesson.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
 import { QUIZ, stubStorage } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const ASSIGNED_SEED = 7;
 
@@ -23,7 +23,7 @@ beforeEach(async () => {
   host = await QuickHost.connect();
 });
 afterEach(async () => {
-  await openRun(DEFAULT_SETUP, [], 0);
+  await openRun(workspace, DEFAULT_SETUP, [], 0);
   host.terminate();
   vi.unstubAllGlobals();
 });
@@ -32,17 +32,17 @@ const solve = (actions: number) =>
   recordCheck(FIX, ASSIGNED_SEED, { inputs: [], checkedAtUs: actions }, actions);
 
 async function leave(): Promise<void> {
-  leaveLesson();
-  await askHost('transport.pause', null);
+  leaveLesson(workspace);
+  await workspace.ask('transport.pause', null);
 }
 
 test.each([
   ['leaving the challenge', 3, leave],
-  ['opening another lesson', 0, () => playLesson(QUIZ)],
-  ['opening another run', 0, () => openRun(DEFAULT_SETUP, [], 0)],
-  ['opening its run as a link does', 3, () => openRun(setupOf(FIX), [], 0)],
+  ['opening another lesson', 0, () => playLesson(workspace, QUIZ)],
+  ['opening another run', 0, () => openRun(workspace, DEFAULT_SETUP, [], 0)],
+  ['opening its run as a link does', 3, () => openRun(workspace, setupOf(FIX), [], 0)],
 ])('%s counts as %i hints with every seed', async (_, hints, act) => {
-  await playLesson(FIX);
+  await playLesson(workspace, FIX);
   await act();
 
   expect(challengeRecord(FIX, ASSIGNED_SEED).hintsShown).toBe(hints);
@@ -50,7 +50,7 @@ test.each([
 });
 
 test('leaving a solved challenge counts as no hint', async () => {
-  await playLesson(FIX);
+  await playLesson(workspace, FIX);
   solve(1);
   await leave();
 

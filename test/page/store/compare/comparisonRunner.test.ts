@@ -10,13 +10,13 @@ import {
   comparedOutcome,
   runAgain,
 } from '../../../../src/page/store/compare/comparisonRunner.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { sentinelOptions } from '../../../../src/analysis/runs/headline/sentinelOptions.ts';
 import { FakeHost } from '../../../support/fakeHost.ts';
 import { emptySummary } from '../../../support/emptySummary.ts';
 import { recordedPhases } from '../../../support/traceFixtures.ts';
 import { episodesOf } from '../../../support/episodesOf.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 test('the outcome of a run is its writes and its longest outage; one that goes on has no end yet', () => {
   const won = recordedPhases();
@@ -39,15 +39,15 @@ test('the outcome of a run is its writes and its longest outage; one that goes o
   });
 });
 
-afterEach(() => runStore.setState(runStore.getInitialState(), true));
+afterEach(replaceWorkspace);
 
 test('every alternative is the baseline with its own changes, also while another one is open', async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
   const tried = async (): Promise<readonly unknown[]> => {
     // Replies arrive in microtasks.
     for (let turn = 0; turn < 50; turn++) await Promise.resolve();
@@ -58,16 +58,16 @@ test('every alternative is the baseline with its own changes, also while another
     });
   };
 
-  compareWith({ config: { hz: '20' } });
-  compareWith({ workload: { waitMs: 9 } });
+  compareWith(workspace, { config: { hz: '20' } });
+  compareWith(workspace, { workload: { waitMs: 9 } });
   expect(await tried()).toEqual([
     [undefined, '2000', undefined],
     ['20', '2000', undefined],
     [undefined, '2000', 9],
   ]);
 
-  await runAgain({ ...DEFAULT_SETUP, config: { ...DEFAULT_SETUP.config, hz: '50' } });
-  compareWith({ config: { 'cluster-node-timeout': '1000' } });
+  await runAgain(workspace, { ...DEFAULT_SETUP, config: { ...DEFAULT_SETUP.config, hz: '50' } });
+  compareWith(workspace, { config: { 'cluster-node-timeout': '1000' } });
   expect((await tried()).slice(3)).toEqual([
     ['50', '2000', undefined],
     [undefined, '1000', undefined],
@@ -76,22 +76,24 @@ test('every alternative is the baseline with its own changes, also while another
 
 test('what-if results from before a new input are not reused afterwards', async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
   const inputs = [{ atUs: 5, input: { type: 'node.kill' as const, node: 0 } }];
   const tried = () => host.asked.filter(({ name }) => name === 'run.try');
   const outcomes = () =>
-    comparisonStore.getState().comparison?.tried.map(({ outcome }) => outcome !== null);
+    comparisonStore.get(workspace).comparison?.tried.map(({ outcome }) => outcome !== null);
 
   // Use a new run generation number, so that the next test's run starts without a what-if
   // comparison.
-  runStore.setState({ generation: 8 });
-  compareWith({ config: { hz: '20' } });
-  runStore.setState({ branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }] });
-  compareWith({ config: { hz: '20' } });
+  workspace.session.setState({ visitId: '8' });
+  compareWith(workspace, { config: { hz: '20' } });
+  workspace.session.setState({
+    branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }],
+  });
+  compareWith(workspace, { config: { hz: '20' } });
   // The second run is requested only after the first has been answered.
   while (tried().length < 3) await Promise.resolve();
   expect(outcomes()).toEqual([false, false]);
@@ -101,16 +103,18 @@ test('what-if results from before a new input are not reused afterwards', async 
 
 test('clients that were changed on the way are changed in the alternatives, too', async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
   const workload = { ...DEFAULT_SETUP.workload, clients: 3 };
   const inputs = [{ atUs: 5, input: { type: 'workload.set' as const, workload } }];
-  runStore.setState({ branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }] });
+  workspace.session.setState({
+    branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }],
+  });
 
-  compareWith({ workload: { waitMs: 9 } });
+  compareWith(workspace, { workload: { waitMs: 9 } });
   for (let turn = 0; turn < 50; turn++) await Promise.resolve();
 
   const { payload } = host.asked.findLast(({ name }) => name === 'run.try') ?? {};
@@ -121,23 +125,26 @@ test('clients that were changed on the way are changed in the alternatives, too'
 
 test('workload options that were turned off are also removed from mid-run workload changes', async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
   const { workload } = DEFAULT_SETUP;
-  await openRun({ ...DEFAULT_SETUP, workload: { ...workload, waitMs: 9, library: 'ioredis' } });
+  await openRun(workspace, {
+    ...DEFAULT_SETUP,
+    workload: { ...workload, waitMs: 9, library: 'ioredis' },
+  });
   const set = { ...workload, clients: 3, waitMs: 9, library: 'ioredis' as const };
   const inputs = [{ atUs: 5, input: { type: 'workload.set' as const, workload: set } }];
   // Use a new run generation number, so that another test's what-if comparison does not apply to
   // this run.
-  runStore.setState({
-    generation: 9,
+  workspace.session.setState({
+    visitId: '9',
     branches: [{ id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs }],
   });
 
-  compareWith({ config: { hz: '20' } });
-  await runAgain(DEFAULT_SETUP);
+  compareWith(workspace, { config: { hz: '20' } });
+  await runAgain(workspace, DEFAULT_SETUP);
   for (let turn = 0; turn < 50; turn++) await Promise.resolve();
 
   const { payload } = host.asked.findLast(({ name }) => name === 'run.try') ?? {};
@@ -148,12 +155,12 @@ test('workload options that were turned off are also removed from mid-run worklo
 
 test('an alternative can reconfigure the Sentinels and make clients use them', async () => {
   const host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
   const workload = { ...SENTINEL_SETUP.workload, fixedAddress: true } as const;
-  await openRun(expandSetup({ ...SENTINEL_SETUP, workload }));
+  await openRun(workspace, expandSetup({ ...SENTINEL_SETUP, workload }));
   const config = { 'sentinel monitor mymaster': '10.0.0.1 7000 2' };
   const process = { kind: 'sentinel', name: 'S4', shard: -1, port: 7_006, config } as const;
   const join = {
@@ -161,9 +168,9 @@ test('an alternative can reconfigure the Sentinels and make clients use them', a
     input: { type: 'process.add', process, on: { ip: '10.0.0.7' } },
   } as const;
   const branch = { id: 0, parent: -1, forkedAtUs: 0, headUs: 9, inputs: [join] };
-  runStore.setState({ branches: [branch] });
+  workspace.session.setState({ branches: [branch] });
 
-  compareWith({ sentinels: { quorum: 3, 'parallel-syncs': 2 }, asksSentinels: true });
+  compareWith(workspace, { sentinels: { quorum: 3, 'parallel-syncs': 2 }, asksSentinels: true });
   for (let turn = 0; turn < 50; turn++) await Promise.resolve();
 
   const { payload } = host.asked.findLast(({ name }) => name === 'run.try') ?? {};

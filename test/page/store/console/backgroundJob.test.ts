@@ -9,10 +9,10 @@ import {
   stopProgram,
 } from '../../../../src/page/store/console/backgroundJob.ts';
 import { consoleStore, setPendingCommand } from '../../../../src/page/store/console/consoleLog.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { emptySummary } from '../../../support/emptySummary.ts';
 import { FakeHost } from '../../../support/fakeHost.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 const JOB: OperatorView = {
   console: 1,
@@ -31,31 +31,30 @@ const given = () =>
 
 beforeEach(async () => {
   host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
 });
 afterEach(() => {
-  runStore.setState(runStore.getInitialState(), true);
-  consoleStore.setState(consoleStore.getInitialState(), true);
+  replaceWorkspace();
 });
 
 test('a job starts in the background, and only one at a time', async () => {
-  expect(await startJob(0, ['redis-cli', '--cluster', 'fix'])).toBe(true);
-  runStore.setState({ summary: { ...emptySummary, operators: [JOB] } });
+  expect(await startJob(workspace.session, 0, ['redis-cli', '--cluster', 'fix'])).toBe(true);
+  workspace.session.setState({ summary: { ...emptySummary, operators: [JOB] } });
 
-  expect(await startJob(0, ['redis-cli', '--cluster', 'check'])).toBe(false);
+  expect(await startJob(workspace.session, 0, ['redis-cli', '--cluster', 'check'])).toBe(false);
   expect(given()).toEqual([expect.objectContaining({ type: 'console.command', console: 1 })]);
-  expect(consoleStore.getState().entries[0]?.text).toBe('redis-cli --cluster fix &');
+  expect(consoleStore.get(workspace.session).entries[0]?.text).toBe('redis-cli --cluster fix &');
   expect(jobOf([{ ...JOB, state: 'ended' }])).toBeUndefined();
 });
 
 test('a job is stopped, resumed, answered and killed at its own console', async () => {
-  await stopProgram(JOB);
-  await continueProgram(JOB);
-  await answerProgram(JOB, 'yes');
-  await killProgram(JOB);
+  await stopProgram(workspace.session, JOB);
+  await continueProgram(workspace.session, JOB);
+  await answerProgram(workspace.session, JOB, 'yes');
+  await killProgram(workspace.session, JOB);
 
   expect(given()).toEqual([
     { type: 'console.interrupt', console: 1, how: 'stop' },
@@ -66,9 +65,9 @@ test('a job is stopped, resumed, answered and killed at its own console', async 
 });
 
 test('a typed job ends as with Ctrl-C and frees the console', async () => {
-  setPendingCommand('program');
-  await killProgram({ ...JOB, console: 0 });
+  setPendingCommand(workspace.session, 'program');
+  await killProgram(workspace.session, { ...JOB, console: 0 });
 
   expect(given()).toEqual([{ type: 'console.interrupt', console: 0 }]);
-  expect(consoleStore.getState().underWay).toBe('nothing');
+  expect(consoleStore.get(workspace.session).underWay).toBe('nothing');
 });

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { ToHost, ToPage } from '../../../../src/model/protocol/messages.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
 import type { WorkerPort } from '../../../../src/page/store/link/WorkerLink.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { applyRemedy } from '../../../../src/page/store/headline/applyRemedy.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 const RESUME = { type: 'node.resume', node: 0 } as const;
 const HEAL = { type: 'link.heal', fault: 'all' } as const;
@@ -12,21 +12,21 @@ const REMEDY = { inputs: [RESUME], secondStep: { afterUs: 3_000_000, inputs: [HE
 let given: unknown[];
 
 function moveTo(second: number): void {
-  const { transport } = runStore.getState();
-  runStore.setState({ transport: { ...transport, nowUs: second * 1_000_000 } });
+  const { transport } = workspace.session.state;
+  workspace.session.setState({ transport: { ...transport, nowUs: second * 1_000_000 } });
 }
 
 /** Starts the remedy, and resolves once it is waiting for its second step. */
 async function begin(): Promise<{ readonly done: Promise<void> }> {
-  const subscribe = vi.spyOn(runStore, 'subscribe');
-  const done = applyRemedy(REMEDY);
+  const subscribe = vi.spyOn(workspace.session, 'subscribe');
+  const done = applyRemedy(workspace.session, REMEDY);
   await vi.waitUntil(() => subscribe.mock.calls.length > 0, { interval: 1, timeout: 30_000 });
   subscribe.mockRestore();
   return { done };
 }
 
 beforeEach(() => {
-  runStore.setState(runStore.getInitialState(), true);
+  replaceWorkspace();
   given = [];
   const port: WorkerPort = {
     onmessage: null,
@@ -43,7 +43,7 @@ beforeEach(() => {
       queueMicrotask(() => port.onmessage?.({ data } as MessageEvent<ToPage>));
     },
   };
-  void connectHost(port);
+  void connectHost(workspace, port);
   moveTo(10);
 });
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { requestLoadRemedies } from '../../../../src/page/store/headline/requestLoadRemedies.ts';
 import { provideBackgroundHost } from '../../../../src/page/store/link/backgroundHost.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
 import { trafficSetup } from '../../../support/engine/trafficRun.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
 
 const ADD_SHARD = [{ kind: 'addShard', effect: { helps: 'fully' } }];
 const forbidWorkers = () => provideBackgroundHost(() => expect.unreachable());
@@ -11,9 +11,10 @@ const forbidWorkers = () => provideBackgroundHost(() => expect.unreachable());
 let host: QuickHost;
 
 beforeEach(async () => {
+  replaceWorkspace();
   host = await QuickHost.connect();
   const setup = trafficSetup({ rate: 7_000, topology: { masters: 1, replicasPerMaster: 0 } });
-  await askHost('run.open', { setup, inputs: [], atUs: 3_500_000 });
+  await workspace.ask('run.open', { setup, inputs: [], atUs: 3_500_000 });
 });
 afterEach(() => {
   host.terminate();
@@ -24,13 +25,17 @@ test('the remedies for an overload are tested outside the overloaded worker', as
   host.refused.add('load.remedies');
   provideBackgroundHost(() => new QuickHost());
 
-  expect(await requestLoadRemedies(new AbortController().signal)).toMatchObject(ADD_SHARD);
+  expect(await requestLoadRemedies(workspace.session, new AbortController().signal)).toMatchObject(
+    ADD_SHARD,
+  );
 });
 
 test('a site that allows only one worker gets the same remedies', async () => {
   forbidWorkers();
 
-  expect(await requestLoadRemedies(new AbortController().signal)).toMatchObject(ADD_SHARD);
+  expect(await requestLoadRemedies(workspace.session, new AbortController().signal)).toMatchObject(
+    ADD_SHARD,
+  );
 });
 
 test('aborted tests give no result', async () => {
@@ -40,5 +45,5 @@ test('aborted tests give no result', async () => {
     return new QuickHost();
   });
 
-  expect(await requestLoadRemedies(tests.signal)).toBeNull();
+  expect(await requestLoadRemedies(workspace.session, tests.signal)).toBeNull();
 });

@@ -4,13 +4,13 @@ import type { Diagnosis, RemedyResult } from '../../../../src/model/protocol/Dia
 import type { ToHost, ToPage } from '../../../../src/model/protocol/messages.ts';
 import type { TimedInput } from '../../../../src/model/protocol/WorldInput.ts';
 import { provideBackgroundHost } from '../../../../src/page/store/link/backgroundHost.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
 import type { WorkerPort } from '../../../../src/page/store/link/WorkerLink.ts';
 import { lessonStore } from '../../../../src/page/store/lesson/lesson.ts';
 import { factsOfNow } from '../../../../src/page/store/nodeFacts.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { watchSymptoms } from '../../../../src/page/store/headline/watchSymptoms.ts';
 import { emptySummary } from '../../../support/emptySummary.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 let asked: number[];
 let port: WorkerPort;
@@ -20,7 +20,7 @@ const SUFFERING = { ...emptySummary.clients, okPerSecond: 100, errorsPerSecond: 
 const KILLED: TimedInput = { atUs: 10_000_000, input: { type: 'node.kill', node: 0 } };
 
 beforeEach(() => {
-  runStore.setState(runStore.getInitialState(), true);
+  replaceWorkspace();
   asked = [];
   port = {
     onmessage: null,
@@ -30,18 +30,17 @@ beforeEach(() => {
     },
   };
   provideBackgroundHost(() => port);
-  stop = watchSymptoms();
+  stop = watchSymptoms(workspace.session);
 });
 afterEach(() => {
   stop();
   // Fail the worker, so that the next test starts with a new one.
   port.onerror?.({ message: 'gone' } as ErrorEvent);
-  lessonStore.setState(lessonStore.getInitialState(), true);
 });
 
 function open(inputs: readonly TimedInput[], isLive = false): void {
   const branch = { id: 0, parent: -1, forkedAtUs: 0, inputs, headUs: 0 };
-  runStore.setState({
+  workspace.session.setState({
     setup: { processes: [], workload: {} } as never,
     branches: [branch],
     isLive,
@@ -49,21 +48,23 @@ function open(inputs: readonly TimedInput[], isLive = false): void {
 }
 
 function passTo(second: number, clients = SUFFERING): void {
-  const { transport } = runStore.getState();
-  runStore.setState({
+  const { transport } = workspace.session.state;
+  workspace.session.setState({
     summary: { ...emptySummary, clients },
     transport: { ...transport, playing: true, nowUs: second * 1_000_000 },
   });
 }
 
 function pause(): void {
-  runStore.setState({ transport: { ...runStore.getState().transport, playing: false } });
+  workspace.session.setState({
+    transport: { ...workspace.session.state.transport, playing: false },
+  });
 }
 
 function publish(known: Partial<Diagnosis>): void {
   const payload = {
     atUs: 0,
-    situationKey: situationKeyOf({ summary: emptySummary, nodes: factsOfNow() }),
+    situationKey: situationKeyOf({ summary: emptySummary, nodes: factsOfNow(workspace.session) }),
     symptom: null,
     trials: [],
     repairs: [],
@@ -111,9 +112,9 @@ test('pausing the run repeats the diagnosis once, so that its figures are exact'
 test("no diagnosis runs while healthy, in a lesson, in a live world's past or before a script ends", () => {
   open([KILLED]);
   passTo(13, { ...SUFFERING, errorsPerSecond: 1 });
-  lessonStore.setState({ isComing: true });
+  lessonStore.set(workspace, { isComing: true });
   passTo(14);
-  lessonStore.setState({ isComing: false });
+  lessonStore.set(workspace, { isComing: false });
   open([KILLED], true);
   passTo(14.5);
   pause();
@@ -136,20 +137,20 @@ test('a diagnosis holds until the next input, and stays visible until the next o
   passTo(12);
   passTo(13);
   publish({ toTry: 3 });
-  expect(runStore.getState().diagnosis?.toTry).toBe(3);
+  expect(workspace.session.state.diagnosis?.toTry).toBe(3);
   publish({ toTry: 3, isComplete: true });
   passTo(23);
   publish({ toTry: 5 });
-  expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: true });
+  expect(workspace.session.state.diagnosis).toMatchObject({ toTry: 3, isComplete: true });
   publish({ toTry: 5, isComplete: true });
-  expect(runStore.getState().diagnosis?.toTry).toBe(5);
+  expect(workspace.session.state.diagnosis?.toTry).toBe(5);
 
   open([KILLED, { ...KILLED, atUs: 23_000_000 }]);
   passTo(23.5);
-  expect(runStore.getState().diagnosis).toBeNull();
+  expect(workspace.session.state.diagnosis).toBeNull();
   // A reply to the previous request arrives too late.
   publish({ toTry: 7, isComplete: true });
-  expect(runStore.getState().diagnosis).toBeNull();
+  expect(workspace.session.state.diagnosis).toBeNull();
 });
 
 test('a diagnosis is hidden before the time that it describes', () => {
@@ -157,9 +158,9 @@ test('a diagnosis is hidden before the time that it describes', () => {
   passTo(19);
   passTo(20);
   publish({ isComplete: true });
-  expect(runStore.getState().diagnosis).not.toBeNull();
+  expect(workspace.session.state.diagnosis).not.toBeNull();
   passTo(12);
-  expect(runStore.getState().diagnosis).toBeNull();
+  expect(workspace.session.state.diagnosis).toBeNull();
 });
 
 test('each partial result of the first search is shown as it arrives', () => {
@@ -168,15 +169,15 @@ test('each partial result of the first search is shown as it arrives', () => {
   passTo(13);
   publish({ toTry: 0 });
   publish({ toTry: 3 });
-  expect(runStore.getState().diagnosis).toMatchObject({ toTry: 3, isComplete: false });
+  expect(workspace.session.state.diagnosis).toMatchObject({ toTry: 3, isComplete: false });
 });
 
 /** Changes the state of the run, by losing another write. */
 function changeAt(second: number): void {
   const ledger = { ...emptySummary.ledger, lost: second };
-  runStore.setState({
+  workspace.session.setState({
     summary: { ...emptySummary, clients: SUFFERING, ledger },
-    transport: { ...runStore.getState().transport, nowUs: second * 1_000_000 },
+    transport: { ...workspace.session.state.transport, nowUs: second * 1_000_000 },
   });
 }
 
@@ -188,7 +189,7 @@ test('a change of state repeats the diagnosis, and keeps the root cause meanwhil
   publish({ symptom, isComplete: true });
   changeAt(14);
 
-  expect(runStore.getState().diagnosis?.symptom).toEqual(symptom);
+  expect(workspace.session.state.diagnosis?.symptom).toEqual(symptom);
   expect(asked).toEqual([13_000_000, 14_000_000]);
 });
 
@@ -203,18 +204,19 @@ test('a diagnosis may finish although the state keeps changing', () => {
 
 test('a new cause in a live simulation is diagnosed at once, and a recurring one is not', () => {
   const passWith = (second: number, ...ids: string[]): void => {
-    const { transport } = runStore.getState();
-    runStore.setState({
+    const { transport } = workspace.session.state;
+    workspace.session.setState({
       summary: { ...emptySummary, clients: SUFFERING, causes: ids.map((id) => ({ id })) as never },
       transport: { ...transport, playing: true, nowUs: second * 1_000_000 },
     });
   };
   const requestsAt: number[] = [];
-  void connectHost({
+  void connectHost(workspace, {
     onmessage: null,
     onerror: null,
     postMessage({ name }: ToHost) {
-      if (name === 'run.diagnose') requestsAt.push(runStore.getState().transport.nowUs / 1_000_000);
+      if (name === 'run.diagnose')
+        requestsAt.push(workspace.session.state.transport.nowUs / 1_000_000);
     },
   });
   open([], true);
@@ -229,12 +231,12 @@ test('a new cause in a live simulation is diagnosed at once, and a recurring one
 
 test('the diagnosis waits for the end of slow motion', () => {
   open([KILLED]);
-  runStore.setState({ transport: { ...runStore.getState().transport, legsLeft: 2 } });
+  workspace.session.setState({ transport: { ...workspace.session.state.transport, legsLeft: 2 } });
   passTo(12);
   passTo(14);
   expect(asked).toEqual([]);
 
-  runStore.setState({ transport: { ...runStore.getState().transport, legsLeft: 0 } });
+  workspace.session.setState({ transport: { ...workspace.session.state.transport, legsLeft: 0 } });
   passTo(15);
   expect(asked).toEqual([15_000_000]);
 });

@@ -14,6 +14,7 @@ import { noticeStore } from '../../../../src/page/store/notices.ts';
 import { lessonIn } from '../../../support/documentedChallenges.ts';
 import { QUIZ, resultOf } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const LESSON_TEXT = JSON.stringify({ version: 2, ...QUIZ });
 
@@ -36,20 +37,20 @@ const statuses = () =>
 
 test("dropped results open the table, and are replayed once the lecturer's file is there", async () => {
   provideBackgroundHost(() => new QuickHost());
-  await dropFiles([await fileOf('Ada', 1)]);
+  await dropFiles(workspace, [await fileOf('Ada', 1)]);
   expect([layoutStore.getState().dialog, statuses()]).toEqual(['classTable', ['unknown']]);
 
-  await dropFiles([new File([LESSON_TEXT], 'quiz.json'), await fileOf('Bob', 0)]);
+  await dropFiles(workspace, [new File([LESSON_TEXT], 'quiz.json'), await fileOf('Bob', 0)]);
   await vi.waitUntil(() => !statuses().includes('waiting'), { interval: 1, timeout: 20_000 });
   expect(statuses()).toEqual(['solved', 'unsolved']);
 });
 
 test('the open table names a file that has no result, and a file that is too large', async () => {
   openDialog('classTable');
-  await dropFiles([new File(['port 7000'], 'redis.conf')]);
+  await dropFiles(workspace, [new File(['port 7000'], 'redis.conf')]);
   expect(noticeStore.getState().latest).toMatchObject({ code: 'fileNoResult' });
 
-  await dropFiles([new File(['x'.repeat(16 * 2 ** 20 + 1)], 'mail.mbox')]);
+  await dropFiles(workspace, [new File(['x'.repeat(16 * 2 ** 20 + 1)], 'mail.mbox')]);
   expect(noticeStore.getState().latest).toMatchObject({
     code: 'fileResultsTooLarge',
     params: { max: 16 },
@@ -69,7 +70,9 @@ test('work on an exercise that has changed since its release is judged by the ol
   const works = [
     { exercise, content, seed: 42, claimsSolved: true, solution, checks: 1, hints: 0 },
   ];
-  await dropFiles([new File([await writeResult(resultOf('Ada', { works }))], 'Ada.txt')]);
+  await dropFiles(workspace, [
+    new File([await writeResult(resultOf('Ada', { works }))], 'Ada.txt'),
+  ]);
   const row = () => classStore.getState().table.rows[0];
 
   await expect.poll(() => row()?.cells.get(exercise)?.mark, { timeout: 20_000 }).toBe('solved');

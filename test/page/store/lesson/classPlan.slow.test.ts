@@ -15,6 +15,7 @@ import { listenForClicker as listenInLesson } from '../../../../src/page/views/l
 import { presentSequence } from '../../../../src/page/views/learn/topics/openExercise.ts';
 import { stubStorage } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const TEACHING = readFileSync(join(ROOT, 'docs/teaching.md'), 'utf8');
 const PRESSES_MAX = 200;
@@ -31,28 +32,30 @@ beforeEach(async () => {
   vi.stubGlobal('document', { getElementById: () => null });
 });
 afterEach(() => {
-  leaveLesson();
+  leaveLesson(workspace);
   openDialog(null);
   setPresenting(false);
   host.terminate();
   vi.unstubAllGlobals();
 });
 
-const stateOf = () => lessonStore.getState().state;
+const stateOf = () => lessonStore.get(workspace).state;
 
 /** Sends a key to the listener of the open exercise, and waits until the page has handled it. */
 async function press(key: 'PageDown' | 'PageUp'): Promise<void> {
   const keyboard = new EventTarget();
   vi.stubGlobal('Element', Date);
   vi.stubGlobal('addEventListener', keyboard.addEventListener.bind(keyboard));
-  (stateOf()?.lesson.challenge ? listenInChallenge : listenInLesson)();
+  (stateOf()?.lesson.challenge
+    ? () => listenInChallenge(workspace)
+    : () => listenInLesson(workspace))();
   keyboard.dispatchEvent(Object.assign(new Event('keydown'), { key }));
   await settle();
 }
 
 async function settle(): Promise<void> {
   do await new Promise(setImmediate);
-  while (workingStore.getState().isWorking || lessonStore.getState().isComing);
+  while (workingStore.get(workspace).isWorking || lessonStore.get(workspace).isComing);
 }
 
 /** @returns the exercises that were shown on the way */
@@ -70,7 +73,7 @@ async function pressUntil(
 
 test('PageDown leads through the 45-minute class, and PageUp leads back', async () => {
   const planned = CLASS_PLANS.failover;
-  await presentSequence(planned);
+  await presentSequence(workspace, planned);
   await settle();
   await press('PageUp');
   expect(stateOf()).toMatchObject({ lesson: { name: 'one-server' }, at: 0 });
@@ -93,7 +96,7 @@ test('the class plans are those of the manual', () => {
 test.each(TOPICS)('PageDown leads through the demo of $name, and then to Learn', async (topic) => {
   const names = topic.demo.map(({ name }) => name);
   openLearn(topic.name);
-  await presentSequence(names);
+  await presentSequence(workspace, names);
   await settle();
   expect(layoutStore.getState()).toMatchObject({ dialog: null, isPresenting: true });
 

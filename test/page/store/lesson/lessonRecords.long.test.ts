@@ -8,7 +8,6 @@ import { lessonStore } from '../../../../src/page/store/lesson/lesson.ts';
 import { bestMark, lessonProgress } from '../../../../src/page/store/lesson/lessonsDone.ts';
 import {
   chooseOption,
-  goOn,
   goToStep,
   leaveLesson,
   performLessonAction,
@@ -17,11 +16,12 @@ import {
 import { openAddress } from '../../../../src/page/store/lesson/openAddress.ts';
 import { whenIdle, workingStore } from '../../../../src/page/store/lesson/working.ts';
 import { remember } from '../../../../src/page/store/remembered.ts';
-import { inputsOfBranch } from '../../../../src/page/store/run.ts';
 import { RETURNER } from '../../../../src/content/lessons/replication/returner.ts';
 import { numberOfStep } from '../../../../src/content/lessons/stepNumbers.ts';
 import { ping, QUIZ, stubStorage } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
+import { goOn } from '../../../../src/page/store/lesson/turnStep.ts';
 
 let host: QuickHost;
 beforeEach(async () => {
@@ -29,34 +29,37 @@ beforeEach(async () => {
   host = await QuickHost.connect();
 });
 afterEach(() => {
-  leaveLesson();
+  leaveLesson(workspace);
   host.terminate();
   vi.unstubAllGlobals();
 });
 
-const stateNow = (): LessonState => lessonStore.getState().state as LessonState;
+const stateNow = (): LessonState => lessonStore.get(workspace).state as LessonState;
 const work = () => workOn({ lesson: QUIZ, seed: 42 });
 const asked = () => stateNow().facts.replies.map(({ node }) => node);
 
 /** Opens a step in a new session, as a reload does, and waits until the lesson accepts input. */
 async function open(at: number, seed = 42): Promise<void> {
-  await playLesson(QUIZ, at, seed);
-  await vi.waitUntil(() => !workingStore.getState().isWorking, { interval: 1, timeout: 20_000 });
+  await playLesson(workspace, QUIZ, at, seed);
+  await vi.waitUntil(() => !workingStore.get(workspace).isWorking, {
+    interval: 1,
+    timeout: 20_000,
+  });
 }
 
 async function continueTo(at: number): Promise<void> {
-  for (let presses = 0; presses < 10 && stateNow().at < at; presses++) await goOn();
+  for (let presses = 0; presses < 10 && stateNow().at < at; presses++) await goOn(workspace);
   expect(stateNow().at).toBe(at);
 }
 
 async function ask(node: 'A' | 'B'): Promise<void> {
   const action = QUIZ.steps[1]?.actions?.[node === 'A' ? 1 : 0];
-  if (action !== undefined) await performLessonAction(action);
+  if (action !== undefined) await performLessonAction(workspace, action);
 }
 
 test('a reload restores the answer and the chosen action, but only with the same seed', async () => {
   await open(0);
-  await chooseOption(2);
+  await chooseOption(workspace, 2);
   await open(stateNow().at);
   expect(stateNow()).toMatchObject({ at: 1, predictions: { 0: 2 } });
 
@@ -71,7 +74,7 @@ test('a reload restores the answer and the chosen action, but only with the same
 
 test('a reload restores an action that the step did not offer', async () => {
   await open(1);
-  await giveInput(ping(2));
+  await giveInput(workspace.session, ping(2));
   await continueTo(2);
   await open(2);
 
@@ -87,7 +90,7 @@ test('a second pass asks again, and changes the solution but not the first answe
 
   await open(0);
   expect(stateNow().predictions).toEqual({});
-  await chooseOption(0);
+  await chooseOption(workspace, 0);
   await continueTo(1);
   await ask('A');
   await continueTo(3);
@@ -103,8 +106,8 @@ test('a skipped question keeps the lesson unfinished, and a later answer is not 
   await continueTo(3);
   expect(lessonProgress().done).toEqual([]);
 
-  await goToStep(0);
-  await chooseOption(0);
+  await goToStep(workspace, 0);
+  await chooseOption(workspace, 0);
   await continueTo(1);
   await ask('A');
   await continueTo(3);
@@ -122,14 +125,14 @@ test('a lesson that was begun in an earlier release can be finished', async () =
 
 test('a lesson is only viewed until the learner does the task that the page has shown', async () => {
   await open(0);
-  await chooseOption(0);
+  await chooseOption(workspace, 0);
   await continueTo(3);
   expect([bestMark('quiz'), work()]).toMatchObject([
     'viewed',
     { claimsSolved: false, effort: 'viewed' },
   ]);
 
-  await goToStep(1);
+  await goToStep(workspace, 1);
   await ask('A');
   await continueTo(3);
   expect([bestMark('quiz'), work()]).toMatchObject([
@@ -142,7 +145,7 @@ test('a learner who has done the task keeps the mark when paging through the les
   await open(0);
   await continueTo(1);
   await ask('A');
-  await goToStep(1);
+  await goToStep(workspace, 1);
   await continueTo(3);
   expect([bestMark('quiz'), work()?.effort]).toEqual(['solved', 'own']);
 });
@@ -151,7 +154,7 @@ test('"Show me" after a wrong choice does not solve the task', async () => {
   await open(0);
   await continueTo(1);
   await ask('B');
-  await goToStep(1);
+  await goToStep(workspace, 1);
   await continueTo(3);
   expect(bestMark('quiz')).toBe('viewed');
 });
@@ -165,33 +168,42 @@ test.each([
   ['an answered question and a button', 'solved', 1, [PREDICT, BUTTON]],
   ['only a button', 'solved', null, [{ text: QUIZ.title }, BUTTON]],
 ])('PgDn in a lesson with %s gives the mark %s', async (_, mark, option, steps) => {
-  await playLesson({ ...QUIZ, steps: [...steps, ...REST] });
-  await vi.waitUntil(() => !workingStore.getState().isWorking, { interval: 1, timeout: 20_000 });
-  if (option !== null) await chooseOption(option);
+  await playLesson(workspace, { ...QUIZ, steps: [...steps, ...REST] });
+  await vi.waitUntil(() => !workingStore.get(workspace).isWorking, {
+    interval: 1,
+    timeout: 20_000,
+  });
+  if (option !== null) await chooseOption(workspace, option);
   await continueTo(3);
 
   expect(bestMark('quiz')).toBe(mark);
 });
 
 async function typeAtA(...argv: string[]): Promise<void> {
-  await giveInput({ type: 'console.command', console: 0, node: 0, argv, follow: false });
-  await whenIdle();
+  await giveInput(workspace.session, {
+    type: 'console.command',
+    console: 0,
+    node: 0,
+    argv,
+    follow: false,
+  });
+  await whenIdle(workspace);
 }
 
 const typedCommands = () =>
-  inputsOfBranch().flatMap(({ input }) =>
+  workspace.session.inputs.flatMap(({ input }) =>
     input.type === 'console.command' ? input.argv.join(' ') : [],
   );
 
 test('a reload keeps the commands of a typed task, before and after it is done', async () => {
   const reload = async (): Promise<void> => {
     const step = numberOfStep(RETURNER, stateNow().at);
-    await playLesson(QUIZ);
-    await openAddress({ name: RETURNER.name, step, seed: null, language: null }, true);
-    await whenIdle();
+    await playLesson(workspace, QUIZ);
+    await openAddress(workspace, { name: RETURNER.name, step, seed: null, language: null }, true);
+    await whenIdle(workspace);
   };
-  await playLesson(RETURNER, 1);
-  await whenIdle();
+  await playLesson(workspace, RETURNER, 1);
+  await whenIdle(workspace);
   await typeAtA('GET', 'name');
   await reload();
   expect([stateNow().at, typedCommands().slice(1)]).toEqual([1, ['GET name']]);

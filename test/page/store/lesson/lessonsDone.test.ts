@@ -7,14 +7,11 @@ import {
 } from '../../../../src/content/lessons/LessonState.ts';
 import { lessonStore } from '../../../../src/page/store/lesson/lesson.ts';
 import { lessonProgress } from '../../../../src/page/store/lesson/lessonsDone.ts';
-import {
-  goBack,
-  goOn,
-  leaveLesson,
-  playLesson,
-} from '../../../../src/page/store/lesson/playLesson.ts';
+import { leaveLesson, playLesson } from '../../../../src/page/store/lesson/playLesson.ts';
 import { stubStorage } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
+import { goBack, goOn } from '../../../../src/page/store/lesson/turnStep.ts';
 
 const text = (en: string) => ({ en, zh: en });
 const KILL = { text: text('Kill A'), commands: ['kill A'], solves: true } as const;
@@ -38,17 +35,17 @@ beforeEach(async () => {
   host = await QuickHost.connect();
 });
 afterEach(() => {
-  leaveLesson();
+  leaveLesson(workspace);
   host.terminate();
   vi.unstubAllGlobals();
 });
 
-const stateNow = (): LessonState => lessonStore.getState().state as LessonState;
+const stateNow = (): LessonState => lessonStore.get(workspace).state as LessonState;
 
 async function continueToEnd(): Promise<void> {
   await vi.waitFor(
     async () => {
-      if (!isAtEnd(stateNow())) await goOn();
+      if (!isAtEnd(stateNow())) await goOn(workspace);
       expect(isAtEnd(stateNow())).toBe(true);
     },
     { interval: 1, timeout: 20_000 },
@@ -56,7 +53,7 @@ async function continueToEnd(): Promise<void> {
 }
 
 test.each([1, 98])('a lesson that is opened after its choice is not done: step %i', async (at) => {
-  await playLesson(LESSON, at);
+  await playLesson(workspace, LESSON, at);
   await continueToEnd();
 
   expect(stateNow().tries).toEqual([]);
@@ -65,7 +62,7 @@ test.each([1, 98])('a lesson that is opened after its choice is not done: step %
 });
 
 test('a lesson is done when the learner has acted and continued to its end', async () => {
-  await playLesson(LESSON);
+  await playLesson(workspace, LESSON);
   await continueToEnd();
 
   expect(stateNow().tries).toEqual([{ text: KILL.text, isSolved: true }]);
@@ -73,22 +70,22 @@ test('a lesson is done when the learner has acted and continued to its end', asy
 });
 
 test('an action on an earlier visit counts, but the address of the last step does not', async () => {
-  await playLesson(LESSON);
+  await playLesson(workspace, LESSON);
   await vi.waitFor(async () => {
-    if (stateNow().at === 0) await goOn();
+    if (stateNow().at === 0) await goOn(workspace);
     expect(stateNow().at).toBe(1);
   });
 
-  await playLesson(LESSON, 98);
+  await playLesson(workspace, LESSON, 98);
   expect(lessonProgress().done).toEqual([]);
-  await playLesson(LESSON, 1);
+  await playLesson(workspace, LESSON, 1);
   await continueToEnd();
   expect(lessonProgress().done).toEqual(['choice']);
 });
 
 test('a learner who opens a later step can go back and do the lesson', async () => {
-  await playLesson(LESSON, 1);
-  await goBack();
+  await playLesson(workspace, LESSON, 1);
+  await goBack(workspace);
   expect(stateNow().at).toBe(0);
 
   await continueToEnd();

@@ -14,14 +14,11 @@ import { highlightsStore } from '../../../../src/page/store/lesson/highlights.ts
 import { lessonStore } from '../../../../src/page/store/lesson/lesson.ts';
 import { lessonRecord } from '../../../../src/page/store/lesson/lessonRecords.ts';
 import { typeAt } from '../../../../src/page/store/console/submitConsoleLine.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
 import { noticeStore } from '../../../../src/page/store/notices.ts';
 import { openLessonText } from '../../../../src/page/files/openLessonText.ts';
 import { setPresenting } from '../../../../src/page/store/layout.ts';
 import {
   chooseOption,
-  goBack,
-  goOn,
   goToStep,
   leaveLesson,
   playLesson,
@@ -29,11 +26,12 @@ import {
 } from '../../../../src/page/store/lesson/playLesson.ts';
 import { openAddress } from '../../../../src/page/store/lesson/openAddress.ts';
 import { workingStore } from '../../../../src/page/store/lesson/working.ts';
-import { inputsOfBranch, runStore } from '../../../../src/page/store/run.ts';
 import { traceStore } from '../../../../src/page/store/trace.ts';
 import { stubStorage } from '../../../support/homework.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
 import { QUICK_CLUSTER, storyOf } from '../../../support/recordedStory.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { goBack, goOn } from '../../../../src/page/store/lesson/turnStep.ts';
 
 const A = 0;
 const B = 1;
@@ -62,29 +60,28 @@ const SCRIPTED: Lesson = {
 
 beforeEach(async () => {
   host = await QuickHost.connect();
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
 });
 afterEach(() => {
-  leaveLesson();
+  leaveLesson(workspace);
   host.terminate();
   setPresenting(false);
-  lessonStore.setState(lessonStore.getInitialState(), true);
-  runStore.setState(runStore.getInitialState(), true);
+  replaceWorkspace();
 });
 
 const nowUs = (): number => host.host.session?.run.nowUs ?? -1;
-const stateOf = () => lessonStore.getState().state;
+const stateOf = () => lessonStore.get(workspace).state;
 const eventsOf = (node: number): readonly string[] =>
   traceStore
-    .getState()
+    .get(workspace.session)
     .list.events.filter((event) => event.node === node)
     .map(({ kind }) => kind);
 
 /** Opens a lesson like a user who reads it before pressing anything. */
 async function open(lesson: string | Lesson, at = 0): Promise<void> {
   await (typeof lesson === 'string'
-    ? openAddress({ name: lesson, step: at, seed: null, language: null })
-    : playLesson(lesson, at));
+    ? openAddress(workspace, { name: lesson, step: at, seed: null, language: null })
+    : playLesson(workspace, lesson, at));
   await turn();
 }
 
@@ -97,7 +94,7 @@ function turn(): Promise<void> {
 /** Presses Next, as a presentation remote would, until the lesson reaches step `at`. */
 async function pressUntil(at: number): Promise<void> {
   for (let presses = 0; presses < 1_000 && (stateOf()?.at ?? 0) < at; presses++) {
-    await goOn();
+    await goOn(workspace);
     await turn();
   }
 }
@@ -105,36 +102,36 @@ async function pressUntil(at: number): Promise<void> {
 /** Resolves when the condition holds after a store update. */
 function until(isThere: () => boolean): Promise<void> {
   return new Promise((resolve) => {
-    const stops = [lessonStore, runStore].map((store) =>
+    const stops = [lessonStore.of(workspace), workspace.session.store].map((store) =>
       store.subscribe(() => {
         if (!isThere()) return;
         for (const stop of stops) stop();
         resolve();
       }),
     );
-    if (isThere()) lessonStore.setState({});
+    if (isThere()) lessonStore.set(workspace, {});
   });
 }
 
 test("a lesson's scripted inputs do not apply after the user leaves it", async () => {
   await open(SCRIPTED, 1);
-  expect(inputsOfBranch().map(({ input }) => input.type)).toContain('node.restart');
-  leaveLesson();
-  await giveInput({ type: 'node.kill', node: B });
-  await askHost('transport.seek', { atUs: 40 * S });
+  expect(workspace.session.inputs.map(({ input }) => input.type)).toContain('node.restart');
+  leaveLesson(workspace);
+  await giveInput(workspace.session, { type: 'node.kill', node: B });
+  await workspace.ask('transport.seek', { atUs: 40 * S });
 
   expect(eventsOf(A)).not.toContain('fault.restart');
   // The scripted input is applied neither after seeking back nor on another branch.
-  await askHost('transport.seek', { atUs: 9 * S });
-  await askHost('transport.seek', { atUs: 40 * S });
-  const branches = await askHost('branch.list', null);
+  await workspace.ask('transport.seek', { atUs: 9 * S });
+  await workspace.ask('transport.seek', { atUs: 40 * S });
+  const branches = await workspace.ask('branch.list', null);
   const planned = branches.ok ? branches.value.flatMap(({ inputs }) => inputs) : [];
   expect(planned.map(({ input }) => input.type)).not.toContain('node.restart');
 });
 
 test('opening a later step shows which step is loading', async () => {
   const opened = open('myths', 3);
-  expect(lessonStore.getState()).toMatchObject({
+  expect(lessonStore.get(workspace)).toMatchObject({
     state: null,
     isComing: true,
     coming: { lesson: { name: 'myths' }, at: 3 },
@@ -146,59 +143,62 @@ test('opening a later step shows which step is loading', async () => {
 
 test('a lesson returns to its own world, whatever was opened since', async () => {
   await open('takeover');
-  const { setup } = runStore.getState();
-  leaveLesson();
-  await openRun(SENTINEL_SETUP);
+  const { setup } = workspace.session.state;
+  leaveLesson(workspace);
+  await openRun(workspace, SENTINEL_SETUP);
   await open('takeover');
 
-  expect(runStore.getState().setup).toEqual(setup);
+  expect(workspace.session.state.setup).toEqual(setup);
   expect(host.host.session?.run.setup).toEqual(setup);
 });
 
 test('another run takes the place of a lesson', async () => {
   await open('takeover', 2);
-  await openRun(SENTINEL_SETUP);
+  await openRun(workspace, SENTINEL_SETUP);
 
   expect(stateOf()).toBeNull();
-  expect(lessonStore.getState().left?.state.at).toBe(2);
+  expect(lessonStore.get(workspace).left?.state.at).toBe(2);
   // The lesson's pending requests must not affect the other run.
-  await askHost('transport.seek', { atUs: 5 * S });
-  expect([nowUs(), runStore.getState().setup?.scenario]).toEqual([5 * S, SENTINEL_SETUP.scenario]);
+  await workspace.ask('transport.seek', { atUs: 5 * S });
+  expect([nowUs(), workspace.session.state.setup?.scenario]).toEqual([
+    5 * S,
+    SENTINEL_SETUP.scenario,
+  ]);
 });
 
 test('returning to a lesson restores the step with its answers and actions', async () => {
   await open('takeover');
-  await chooseOption(1);
-  await goOn();
+  await chooseOption(workspace, 1);
+  await goOn(workspace);
   await pressUntil(1);
   const before = stateOf();
-  leaveLesson();
-  await openRun(SENTINEL_SETUP);
-  await returnToLesson();
+  leaveLesson(workspace);
+  await openRun(workspace, SENTINEL_SETUP);
+  await returnToLesson(workspace);
 
   expect(stateOf()).toMatchObject({ at: 1, predictions: { 0: 1 }, facts: before?.facts });
-  expect(runStore.getState().setup?.scenario).toBe('lesson-takeover');
+  expect(workspace.session.state.setup?.scenario).toBe('lesson-takeover');
 });
 
 test('"what if two die?" is answered by the run alone, and the lesson waits at its step', async () => {
   await open(SCRIPTED, 2);
   const shownUs = stateOf()?.facts.summary.nowUs;
-  await giveInput({ type: 'node.kill', node: B });
+  await giveInput(workspace.session, { type: 'node.kill', node: B });
 
-  expect(lessonStore.getState()).toMatchObject({ own: 'aside', state: { at: 2 } });
-  await until(() => runStore.getState().transport.nowUs > 25 * S);
+  expect(lessonStore.get(workspace)).toMatchObject({ own: 'aside', state: { at: 2 } });
+  await until(() => workspace.session.state.transport.nowUs > 25 * S);
   expect(eventsOf(A)).not.toContain('fault.restart');
-  await goOn();
-  expect(lessonStore.getState()).toMatchObject({ own: null, state: { at: 2 } });
+  await goOn(workspace);
+  expect(lessonStore.get(workspace)).toMatchObject({ own: null, state: { at: 2 } });
   expect(stateOf()?.facts.summary.nowUs).toBe(shownUs);
-  expect(inputsOfBranch()).not.toContainEqual(
+  expect(workspace.session.inputs).not.toContainEqual(
     expect.objectContaining({ input: { type: 'node.kill', node: B } }),
   );
 });
 
 test("a shortcut that performs the button's action advances the lesson", async () => {
   await open(SCRIPTED);
-  await giveInput({ type: 'node.kill', node: A });
+  await giveInput(workspace.session, { type: 'node.kill', node: A });
   await until(() => stateOf()?.phase === 'moving');
 
   expect(stateOf()?.actions[0]).toBe(SCRIPTED.steps[0]?.actions?.[0]);
@@ -209,23 +209,23 @@ test("a shortcut that performs the button's action advances the lesson", async (
 test('a show of hands lasts until the action, and can still become an answer', async () => {
   setPresenting(true);
   await open('takeover');
-  await goOn();
+  await goOn(workspace);
   expect(stateOf()).toMatchObject({ at: 0, phase: 'told', predictions: { 0: -1 } });
-  await chooseOption(2);
+  await chooseOption(workspace, 2);
   expect(stateOf()?.predictions).toEqual({ 0: 2 });
 });
 
 test('going back while presenting asks an answered question again', async () => {
   setPresenting(true);
   await open('takeover');
-  await chooseOption(2);
-  await goBack();
+  await chooseOption(workspace, 2);
+  await goBack(workspace);
   expect([stateOf()?.lesson, stateOf()?.at, stateOf()?.predictions]).toEqual([TAKEOVER, 0, {}]);
 
-  await chooseOption(1);
-  await goOn();
+  await chooseOption(workspace, 1);
+  await goOn(workspace);
   expect(stateOf()?.at).toBe(1);
-  await goBack();
+  await goBack(workspace);
   expect([stateOf()?.at, stateOf()?.predictions]).toEqual([0, {}]);
 });
 
@@ -238,9 +238,9 @@ test('a step with only a question starts a show of hands before anything happens
   const lesson = { ...SCRIPTED, script: ['8.5 kill A'], steps: [{ text, prediction }, ...steps] };
   setPresenting(true);
   await open(lesson);
-  await goOn();
+  await goOn(workspace);
   expect(stateOf()).toMatchObject({ at: 0, phase: 'told', predictions: { 0: -1 } });
-  await goOn();
+  await goOn(workspace);
   expect(stateOf()).toMatchObject({ at: 1, phase: 'told' });
 });
 
@@ -249,8 +249,8 @@ test.each(['transport.glide', 'run.ahead', 'run.again', 'transport.seek'])(
   async (name) => {
     await open('takeover', 1);
     host.refused.add(name);
-    await goToStep(1);
-    await goOn();
+    await goToStep(workspace, 1);
+    await goOn(workspace);
     host.refused.delete(name);
     await pressUntil(3);
 
@@ -264,7 +264,7 @@ test('a lesson goes on after a request that could not even be sent', async () =>
   host.postMessage = () => {
     throw new Error('the port is closing');
   };
-  await goOn();
+  await goOn(workspace);
   host.postMessage = send;
   await pressUntil(3);
 
@@ -274,20 +274,20 @@ test('a lesson goes on after a request that could not even be sent', async () =>
 test("a user's lesson is rejected for a setting that Redis does not know", async () => {
   const config = { 'cluster-node-timeuot': '2000' };
   const lesson = { ...TAKEOVER, world: { config } };
-  expect(await openLessonText(JSON.stringify(lesson))).toBe(false);
+  expect(await openLessonText(workspace, JSON.stringify(lesson))).toBe(false);
   expect(noticeStore.getState().latest?.params['why']).toBe(
     'world: cluster-node-timeuot: there is no such directive, did you mean cluster-node-timeout?',
   );
-  expect(await openLessonText(JSON.stringify(TAKEOVER))).toBe(true);
-  expect(lessonStore.getState().isUserSupplied).toBe(true);
+  expect(await openLessonText(workspace, JSON.stringify(TAKEOVER))).toBe(true);
+  expect(lessonStore.get(workspace).isUserSupplied).toBe(true);
 });
 
 test('a lesson reports while it is busy with a request, and accepts no other', async () => {
-  const isWorking = (): boolean => workingStore.getState().isWorking;
-  await playLesson(SCRIPTED);
+  const isWorking = (): boolean => workingStore.get(workspace).isWorking;
+  await playLesson(workspace, SCRIPTED);
   await expect.poll(isWorking).toBe(false);
 
-  const done = goOn();
+  const done = goOn(workspace);
   expect(isWorking()).toBe(true);
   await done;
   expect(isWorking()).toBe(false);
@@ -297,12 +297,12 @@ test('a typed task is recorded only when a command has completed it', async () =
   stubStorage();
   onTestFinished(() => void vi.unstubAllGlobals());
   const recordedAfter = async (line: string) => {
-    await typeAt(A, line);
-    await vi.waitFor(() => expect(workingStore.getState().isWorking).toBe(false), 30_000);
+    await typeAt(workspace.session, A, line);
+    await vi.waitFor(() => expect(workingStore.get(workspace).isWorking).toBe(false), 30_000);
     return lessonRecord({ lesson: ONE_SERVER, seed: 42 }).choices;
   };
-  await playLesson(ONE_SERVER);
-  await vi.waitFor(() => expect(workingStore.getState().isWorking).toBe(false));
+  await playLesson(workspace, ONE_SERVER);
+  await vi.waitFor(() => expect(workingStore.get(workspace).isWorking).toBe(false));
 
   expect(await recordedAfter('GET name')).toEqual({});
   expect(await recordedAfter('SET name Ada')).toEqual({ 0: 0 });
@@ -323,13 +323,15 @@ test('a recorded lesson highlights its step, survives an experiment, and records
     ],
   };
   await open(lesson);
-  expect(highlightsStore.getState().list).toEqual(['B']);
+  expect(highlightsStore.get(workspace).list).toEqual(['B']);
 
-  await giveInput({ type: 'node.kill', node: A });
-  expect(highlightsStore.getState().list).toEqual([]);
+  await giveInput(workspace.session, { type: 'node.kill', node: A });
+  expect(highlightsStore.get(workspace).list).toEqual([]);
   await pressUntil(1);
 
-  expect(inputsOfBranch().map(({ input }) => input)).toEqual([{ type: 'node.kill', node: B }]);
+  expect(workspace.session.inputs.map(({ input }) => input)).toEqual([
+    { type: 'node.kill', node: B },
+  ]);
   expect(nowUs()).toBe(stateOf()?.moment?.atUs);
   expect(lessonRecord({ lesson, seed: 42 })).toMatchObject({ solution: {}, effort: 'own' });
 });

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { onFrame } from '../../../../src/page/store/link/frameLoop.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 test('a drawing error is reported once, even if its panel replaces the callback', () => {
   const requested: FrameRequestCallback[] = [];
@@ -9,7 +10,7 @@ test('a drawing error is reported once, even if its panel replaces the callback'
   onTestFinished(() => void vi.unstubAllGlobals());
 
   for (const message of ['first', 'first', 'second']) {
-    const stop = onFrame(() => {
+    const stop = onFrame(workspace, () => {
       throw new Error(message);
     });
     requested.shift()?.(0);

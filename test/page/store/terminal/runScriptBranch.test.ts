@@ -6,17 +6,18 @@ import { runScriptBranch } from '../../../../src/page/store/terminal/runScriptBr
 import { findView } from '../../../../src/page/store/terminal/terminals.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
 import { Lab } from '../../../support/terminal/Lab.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 test('a script plays in its terminal, which no notice covers', async () => {
   const lab = new Lab();
   lab.type('echo $((6 * 7))');
   const host = await QuickHost.connect();
   onTestFinished(() => host.terminate());
-  await openRun(labSetup());
+  await openRun(workspace, labSetup());
   const notices = noticeStore.getState();
 
-  await runScriptBranch({ atUs: 0, inputs: lab.inputs, terminal: 1 });
+  await runScriptBranch(workspace.session, { atUs: 0, inputs: lab.inputs, terminal: 1 });
 
   expect(noticeStore.getState()).toEqual(notices);
-  await expect.poll(() => JSON.stringify(findView(1)?.entries)).toContain('42');
+  await expect.poll(() => JSON.stringify(findView(workspace.session, 1)?.entries)).toContain('42');
 });

@@ -7,6 +7,7 @@ import {
   findView,
   terminalStore,
 } from '../../../../src/page/store/terminal/terminals.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 function update(firstEntry: number, keptUntil: number, ...texts: string[]): TerminalUpdate {
   return {
@@ -29,30 +30,30 @@ function update(firstEntry: number, keptUntil: number, ...texts: string[]): Term
 }
 
 test('an update drops old entries, cuts rewound ones and appends the rest', () => {
-  applyTerminals([update(0, 0, 'a', 'b', 'c')]);
-  applyTerminals([update(1, 2, 'd')]);
+  applyTerminals(workspace.session, [update(0, 0, 'a', 'b', 'c')]);
+  applyTerminals(workspace.session, [update(1, 2, 'd')]);
 
-  expect(findView(1)?.entries).toMatchObject([{ text: 'b' }, { text: 'd' }]);
+  expect(findView(workspace.session, 1)?.entries).toMatchObject([{ text: 'b' }, { text: 'd' }]);
 });
 
 test('an idle terminal keeps its view while another one prints', () => {
-  applyTerminals([update(0, 0, 'a')]);
-  const before = findView(1);
-  applyTerminals([update(0, 1), { ...update(0, 0, 'b'), terminal: 2 }]);
+  applyTerminals(workspace.session, [update(0, 0, 'a')]);
+  const before = findView(workspace.session, 1);
+  applyTerminals(workspace.session, [update(0, 1), { ...update(0, 0, 'b'), terminal: 2 }]);
 
-  expect(findView(1)).toBe(before);
+  expect(findView(workspace.session, 1)).toBe(before);
 });
 
 test('a recipe is typed in a new terminal if the open one is busy', () => {
-  applyTerminals([update(0, 0)]);
-  typeAtIdlePrompt('ls');
+  applyTerminals(workspace.session, [update(0, 0)]);
+  typeAtIdlePrompt(workspace.session, 'ls');
 
-  expect(terminalStore.getState().sent).toMatchObject([{ terminal: 2, text: 'ls' }]);
+  expect(terminalStore.get(workspace.session).sent).toMatchObject([{ terminal: 2, text: 'ls' }]);
 });
 
 test('a lesson accepts no terminal input', () => {
-  lessonStore.setState({ isComing: true });
-  void typeText(1, 'ls');
+  lessonStore.set(workspace, { isComing: true });
+  void typeText(workspace.session, 1, 'ls');
 
-  expect(terminalStore.getState()).toMatchObject({ sent: [], isAtConsole: true });
+  expect(terminalStore.get(workspace.session)).toMatchObject({ sent: [], isAtConsole: true });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { isSlowerThanRealTime } from '../../../../src/page/store/time/isSlowerThanRealTime.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 test.each([
   [{ speed: 1, pace: 0.3, behind: true }, true],
@@ -9,7 +9,11 @@ test.each([
   [{ speed: 10, pace: 3, behind: true }, false],
   [{ speed: 0.1, pace: 0.1, behind: false }, false],
 ])('playing with %o is reported as slow: %s', (state, isSlow) => {
-  const transport = { ...runStore.getInitialState().transport, playing: true, ...state };
+  const transport = {
+    ...workspace.session.store.getInitialState().transport,
+    playing: true,
+    ...state,
+  };
 
   expect(isSlowerThanRealTime({ transport })).toBe(isSlow);
 });

@@ -2,12 +2,12 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ToHost } from '../../../../src/model/protocol/messages.ts';
 import { togglePlaying } from '../../../../src/page/store/actions.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { settingsStore } from '../../../../src/page/store/settings.ts';
 import { slowMotionStore, watchForFailovers } from '../../../../src/page/store/time/slowMotion.ts';
 import { applyTrace } from '../../../../src/page/store/trace.ts';
 import type { WorkerPort } from '../../../../src/page/store/link/WorkerLink.ts';
+import { workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 const FAILOVER = [
   'node.pfail',
@@ -43,37 +43,38 @@ beforeEach(() => {
       answerLookAhead = () => port.onmessage?.({ data } as never);
     },
   };
-  void connectHost(port);
-  const { transport } = runStore.getState();
-  runStore.setState({
+  void connectHost(workspace, port);
+  const { transport } = workspace.session.state;
+  workspace.session.setState({
     setup: { processes: [], workload: {}, network: { latencyUs: 250 } } as never,
     transport: { ...transport, playing: true, speed: 1, nowUs: 6_000_000, headUs: 6_000_000 },
   });
 });
 afterEach(() => {
   stop?.();
-  slowMotionStore.setState(slowMotionStore.getInitialState());
+  slowMotionStore.set(workspace, slowMotionStore.of(workspace).getInitialState());
   settingsStore.setState(settingsStore.getInitialState());
-  applyTrace([], true, 0);
+  applyTrace(workspace.session, [], true, 0);
 });
 
 function breakAt(atUs: number): void {
   const fault = { seq: 7, atUs, node: 0, kind: 'fault.kill', cause: -1, facts: {} } as const;
-  applyTrace([fault], true, 0);
+  applyTrace(workspace.session, [fault], true, 0);
 }
 
 test('a failover is slowed down even if the fault preceded the listener', () => {
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
 
   expect(asked).toEqual(['run.ahead']);
 });
 
 test('an old fault is ignored, but a later one is not', () => {
   breakAt(2_000_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   expect(asked).toEqual([]);
   applyTrace(
+    workspace.session,
     [{ seq: 8, atUs: 6_000_000, node: 1, kind: 'fault.kill', cause: -1, facts: {} }],
     false,
     0,
@@ -84,10 +85,14 @@ test('an old fault is ignored, but a later one is not', () => {
 
 test.each([
   ['is played when the host has found a failover', () => {}, 'transport.glide'],
-  ['does not undo a pause that the user made meanwhile', togglePlaying, 'transport.pause'],
+  [
+    'does not undo a pause that the user made meanwhile',
+    () => togglePlaying(workspace.session),
+    'transport.pause',
+  ],
 ])('slow motion %s', async (_, meanwhile, request) => {
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   meanwhile();
   answerLookAhead();
   await setImmediate();
@@ -99,37 +104,40 @@ test.each([
   ['first', 12],
   ['always', 21],
 ] as const)('with the setting %s, a failover plays for %i s', async (slows, seconds) => {
-  slowMotionStore.setState({ slows });
+  slowMotionStore.set(workspace, { slows });
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   answerLookAhead();
   await setImmediate();
 
-  const { segments } = slowMotionStore.getState();
+  const { segments } = slowMotionStore.get(workspace);
   expect(segments.reduce((sum, one) => sum + one.seconds, 0)).toBeCloseTo(seconds);
 });
 
 test('slow motion ends if the run has passed the failover before it could begin', async () => {
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   answerLookAhead();
   await setImmediate();
-  expect(slowMotionStore.getState().segments).not.toEqual([]);
-  runStore.setState({ transport: { ...runStore.getState().transport, nowUs: 10_000_000 } });
+  expect(slowMotionStore.get(workspace).segments).not.toEqual([]);
+  workspace.session.setState({
+    transport: { ...workspace.session.state.transport, nowUs: 10_000_000 },
+  });
 
-  expect(slowMotionStore.getState().segments).toEqual([]);
+  expect(slowMotionStore.get(workspace).segments).toEqual([]);
 });
 
 test('a fault during a paused slow motion makes it plan again when the run resumes, but only once', async () => {
   const setPlaying = (playing: boolean) =>
-    runStore.setState({ transport: { ...runStore.getState().transport, playing } });
+    workspace.session.setState({ transport: { ...workspace.session.state.transport, playing } });
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   answerLookAhead();
   await setImmediate();
   setPlaying(false);
   asked = [];
   applyTrace(
+    workspace.session,
     [{ seq: 8, atUs: 6_000_000, node: 1, kind: 'fault.kill', cause: -1, facts: {} }],
     false,
     0,
@@ -148,12 +156,12 @@ test('a fault during a paused slow motion makes it plan again when the run resum
 test('with reduced motion, the still frames are the moments', async () => {
   settingsStore.setState({ motion: 'reduced' });
   breakAt(5_800_000);
-  stop = watchForFailovers();
+  stop = watchForFailovers(workspace);
   answerLookAhead();
   await setImmediate();
 
   // The first moment is being shown, and the last frame is the end of the failover.
-  expect(slowMotionStore.getState().keyFrames).toEqual([
+  expect(slowMotionStore.get(workspace).keyFrames).toEqual([
     8_250_000, 8_500_000, 9_000_000, 9_100_000,
   ]);
 });
@@ -161,8 +169,10 @@ test('with reduced motion, the still frames are the moments', async () => {
 test('with reduced motion, a run that has already passed the failover is not rewound', async () => {
   settingsStore.setState({ motion: 'reduced' });
   breakAt(5_800_000);
-  stop = watchForFailovers();
-  runStore.setState({ transport: { ...runStore.getState().transport, nowUs: 9_050_000 } });
+  stop = watchForFailovers(workspace);
+  workspace.session.setState({
+    transport: { ...workspace.session.state.transport, nowUs: 9_050_000 },
+  });
   answerLookAhead();
   await setImmediate();
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { isPast } from '../../../../src/page/store/time/toNow.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 /** @param behindUs how far the displayed time is behind the latest simulated time */
 function stateBehind(behindUs: number) {
-  const { transport } = runStore.getState();
+  const { transport } = workspace.session.state;
   return { transport: { ...transport, nowUs: 8_000_000 - behindUs, headUs: 8_000_000 } };
 }
 

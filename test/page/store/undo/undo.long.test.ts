@@ -5,12 +5,11 @@ import type { RequestName, Requests } from '../../../../src/model/protocol/messa
 import type { TimedInput } from '../../../../src/model/protocol/WorldInput.ts';
 import { applyOpenedRun, giveTogether } from '../../../../src/page/store/actions.ts';
 import { consoleStore, setConsoleNode } from '../../../../src/page/store/console/consoleLog.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
-import { inputsOfBranch, runStore } from '../../../../src/page/store/run.ts';
 import { selectionStore, selectNode } from '../../../../src/page/store/selection.ts';
 import { lineOf, redo, startOver, undo } from '../../../../src/page/store/undo/undo.ts';
 import { DEFAULT_RUN } from '../../../support/defaultRun.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const SETUP = { ...DEFAULT_RUN, workload: { ...DEFAULT_RUN.workload, ratePerSecond: 20 } };
 const START_US = 1_000_000;
@@ -23,13 +22,16 @@ beforeEach(async () => {
 afterEach(() => host.terminate());
 
 async function get<K extends RequestName>(name: K, payload: Requests[K][0]) {
-  const answer = await askHost(name, payload);
+  const answer = await workspace.ask(name, payload);
   if (!answer.ok) throw new Error(answer.error.text);
   return answer.value;
 }
 
 async function open(): Promise<void> {
-  applyOpenedRun(await get('run.open', { setup: SETUP, inputs: SCRIPT, atUs: START_US }));
+  applyOpenedRun(
+    workspace,
+    await get('run.open', { setup: SETUP, inputs: SCRIPT, atUs: START_US }),
+  );
 }
 
 async function snapshot() {
@@ -44,7 +46,10 @@ async function expectState(state: State): Promise<void> {
 }
 
 function kill(...nodes: number[]): Promise<boolean> {
-  return giveTogether(nodes.map((node) => ({ type: 'node.kill', node })));
+  return giveTogether(
+    workspace.session,
+    nodes.map((node) => ({ type: 'node.kill', node })),
+  );
 }
 
 test('any sequence of actions, Undo and Redo restores the exact earlier states', async () => {
@@ -60,17 +65,17 @@ test('any sequence of actions, Undo and Redo restores the exact earlier states',
       const now = await snapshot();
       if (one === 'wait') await get('transport.seek', { atUs: now.atUs + 200_000 });
       else if (one === 'link') {
-        applyOpenedRun(await get('run.openLink', { link: await get('run.link', null) }));
+        applyOpenedRun(workspace, await get('run.openLink', { link: await get('run.link', null) }));
         future.length = 0;
       } else if (one === 'undo') {
         const before = past.pop();
         if (before) future.push({ before, left: now });
-        await undo(SCRIPT);
+        await undo(workspace.session, SCRIPT);
         await expectState(before ?? now);
       } else if (one === 'redo') {
         const next = future.pop();
         if (next) past.push(next.before);
-        await redo();
+        await redo(workspace.session);
         await expectState(next?.left ?? now);
       } else if (await kill(...one)) {
         past.push(now);
@@ -88,40 +93,58 @@ test('any sequence of actions, Undo and Redo restores the exact earlier states',
 
 test('quick presses each count, reuse their branches, and are saved as one run', async () => {
   await open();
-  const [before, line] = [await snapshot(), lineOf()];
+  const [before, line] = [await snapshot(), lineOf(workspace.session)];
   await kill(0);
   await kill(1);
-  await Promise.all([undo(SCRIPT), undo(SCRIPT), redo(), redo(), undo(SCRIPT), undo(SCRIPT)]);
+  await Promise.all([
+    undo(workspace.session, SCRIPT),
+    undo(workspace.session, SCRIPT),
+    redo(workspace.session),
+    redo(workspace.session),
+    undo(workspace.session, SCRIPT),
+    undo(workspace.session, SCRIPT),
+  ]);
 
   expect(await snapshot()).toEqual(before);
   expect(await get('branch.list', null)).toHaveLength(3);
-  expect(lineOf()).toBe(line);
+  expect(lineOf(workspace.session)).toBe(line);
 });
 
 test('undoing a new shard moves the selection and the console away from its nodes', async () => {
   await open();
   const before = await snapshot();
-  expect(await giveTogether(addShardInputs(runStore.getState().summary!.nodes, 1))).toBe(true);
+  expect(
+    await giveTogether(
+      workspace.session,
+      addShardInputs(workspace.session.state.summary!.nodes, 1),
+    ),
+  ).toBe(true);
   await snapshot();
-  selectNode(6);
-  setConsoleNode(6);
-  await undo(SCRIPT);
+  selectNode(workspace.session, 6);
+  setConsoleNode(workspace.session, 6);
+  await undo(workspace.session, SCRIPT);
 
   expect(await snapshot()).toEqual(before);
-  expect([selectionStore.getState().node, consoleStore.getState().node]).toEqual([null, 0]);
+  expect([
+    selectionStore.get(workspace.session).node,
+    consoleStore.get(workspace.session).node,
+  ]).toEqual([null, 0]);
 });
 
 test('Start over keeps only the script', async () => {
   await open();
   await kill(0);
-  await startOver(SCRIPT);
+  await startOver(workspace, SCRIPT);
 
   expect((await snapshot()).inputs).toEqual(SCRIPT);
 });
 
 test('an opened run has its inputs at once, however late the event with its branches arrives', async () => {
   const opened = await get('run.open', { setup: SETUP, inputs: SCRIPT, atUs: START_US });
-  runStore.setState(({ transport }) => ({ branches: [], transport: { ...transport, branch: 3 } }));
-  applyOpenedRun(opened);
-  expect(inputsOfBranch()).toEqual(SCRIPT);
+  workspace.session.setState(({ transport }) => ({
+    branches: [],
+    transport: { ...transport, branch: 3 },
+  }));
+  applyOpenedRun(workspace, opened);
+  expect(workspace.session.inputs).toEqual(SCRIPT);
 });

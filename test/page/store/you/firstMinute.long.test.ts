@@ -6,9 +6,7 @@ import {
 } from '../../../../src/model/formats/setup/sentinelSetup.ts';
 import { SERVER_NAMES } from '../../../../src/model/protocol/servers/serverNames.ts';
 import { giveInput, giveTogether } from '../../../../src/page/store/actions.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
 import { refreshSummary } from '../../../../src/page/store/refreshSummary.ts';
-import { inputsOfBranch, runStore } from '../../../../src/page/store/run.ts';
 import { undo } from '../../../../src/page/store/undo/undo.ts';
 import { leaveFirstMinute, startFirstMinute } from '../../../../src/page/store/you/firstMinute.ts';
 import { guidedStore } from '../../../../src/page/store/you/guided.ts';
@@ -24,6 +22,7 @@ import {
   typeLine,
 } from '../../../support/guidedPage.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const AUTOMATIC = [
   'send_crash unreplicated read lost=(nil)',
@@ -53,7 +52,7 @@ beforeEach(async () => {
   host = await QuickHost.connect();
 });
 afterEach(() => {
-  leaveFirstMinute();
+  leaveFirstMinute(workspace.session);
   host.terminate();
 });
 
@@ -69,8 +68,8 @@ describe.each(MODES)('in $mode mode', ({ setup, path }) => {
     'the main button loses three writes on $server, seed $seed, $draft',
     async ({ server, seed, draft }) => {
       await openPaused({ ...setup, seed }, server);
-      await startFirstMinute();
-      youStore.setState({ draft });
+      await startFirstMinute(workspace.session);
+      youStore.set(workspace.session, { draft });
 
       expect(await pressUntil('lostInPartition')).toBe(path);
       expect(stepNow().moves[0]).toEqual({ kind: 'remedies' });
@@ -79,7 +78,7 @@ describe.each(MODES)('in $mode mode', ({ setup, path }) => {
 
   test('a write that has arrived survives, and the next attempt loses it', async () => {
     await openPaused(setup);
-    await startFirstMinute();
+    await startFirstMinute(workspace.session);
     await pressUntil('unreplicated');
 
     expect((await press(1)).id).toBe('arrived');
@@ -94,24 +93,26 @@ test.each(MODES.slice(0, 2))(
   'after a $mode failover, the lesson starts before the kill, and keeps the run as a branch',
   async ({ setup }) => {
     await openPaused(setup);
-    await giveInput({ type: 'node.kill', node: 0 });
+    await giveInput(workspace.session, { type: 'node.kill', node: 0 });
     await advance(5);
-    await startFirstMinute();
-    youStore.setState({ draft: 'SET hello world' });
+    await startFirstMinute(workspace.session);
+    youStore.set(workspace.session, { draft: 'SET hello world' });
 
     expect(await pressUntil('lost')).toBe('send_crash unreplicated read lost=(nil)');
 
-    await askHost('branch.switch', { branch: 0 });
-    await refreshSummary();
-    expect(inputsOfBranch().map(({ input }) => input)).toEqual([{ type: 'node.kill', node: 0 }]);
-    expect(guidedStore.getState().lesson).toBeNull();
+    await workspace.ask('branch.switch', { branch: 0 });
+    await refreshSummary(workspace.session);
+    expect(workspace.session.inputs.map(({ input }) => input)).toEqual([
+      { type: 'node.kill', node: 0 },
+    ]);
+    expect(guidedStore.get(workspace.session).lesson).toBeNull();
   },
 );
 
 describe('a visitor who does something else', () => {
   beforeEach(async () => {
     await openPaused(DEFAULT_SETUP);
-    await startFirstMinute();
+    await startFirstMinute(workspace.session);
     await nextStep();
   });
 
@@ -127,23 +128,29 @@ describe('a visitor who does something else', () => {
   });
 
   test('can continue after removing the delay, and after killing the replica', async () => {
-    await giveInput({ type: 'replication.delay', delayUs: 0 });
+    await giveInput(workspace.session, { type: 'replication.delay', delayUs: 0 });
     expect(await pressUntil('unreplicated')).toBe('unprepared send_crash unreplicated');
 
-    await giveInput({ type: 'node.kill', node: stepNow().names?.lacking?.[0] ?? -1 });
+    await giveInput(workspace.session, {
+      type: 'node.kill',
+      node: stepNow().names?.lacking?.[0] ?? -1,
+    });
     expect(await pressUntil('lost')).toBe('noReplica send_crash unreplicated read lost=(nil)');
   });
 
   test('can continue after killing the majority', async () => {
     await press();
-    await giveTogether([0, 1].map((node) => ({ type: 'node.kill', node })));
+    await giveTogether(
+      workspace.session,
+      [0, 1].map((node) => ({ type: 'node.kill', node })),
+    );
 
     expect(await pressUntil('lost')).toBe('stuck send_crash unreplicated read lost=(nil)');
   });
 
   test('returns to earlier steps with Undo and by rewinding', async () => {
     await pressUntil('read');
-    await undo([]);
+    await undo(workspace.session, []);
     expect((await nextStep()).id).toBe('unreplicated');
 
     await seekTo(3_000_000);
@@ -171,11 +178,11 @@ describe('a visitor who does something else', () => {
 
   test('leaves with the run as it is', async () => {
     await press();
-    const hash = await askHost('run.hash', null);
-    leaveFirstMinute();
+    const hash = await workspace.ask('run.hash', null);
+    leaveFirstMinute(workspace.session);
 
-    expect(guidedStore.getState().lesson).toBeNull();
-    expect(await askHost('run.hash', null)).toEqual(hash);
-    expect(runStore.getState().transport.playing).toBe(false);
+    expect(guidedStore.get(workspace.session).lesson).toBeNull();
+    expect(await workspace.ask('run.hash', null)).toEqual(hash);
+    expect(workspace.session.state.transport.playing).toBe(false);
   });
 });

@@ -8,8 +8,6 @@ import {
 } from '../../../../src/model/formats/setup/sentinelSetup.ts';
 import type { WorldInput } from '../../../../src/model/protocol/WorldInput.ts';
 import { giveInput } from '../../../../src/page/store/actions.ts';
-import { askHost } from '../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { guidedStore } from '../../../../src/page/store/you/guided.ts';
 import {
   endLossReplay,
@@ -25,6 +23,7 @@ import {
   until,
 } from '../../../support/guidedPage.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 const DELAY: WorldInput = { type: 'replication.delay', delayUs: 2_000_000 };
 const KILL: WorldInput = { type: 'node.kill', node: 0 };
@@ -48,12 +47,13 @@ afterEach(() => host.terminate());
 
 /** A number in the script is a wait in seconds. */
 async function play(script: readonly (WorldInput | number)[]): Promise<void> {
-  for (const one of script) await (typeof one === 'number' ? advance(one) : giveInput(one));
+  for (const one of script)
+    await (typeof one === 'number' ? advance(one) : giveInput(workspace.session, one));
 }
 
 async function startReplay(): Promise<LossStory> {
-  await replayLoss();
-  const story = guidedStore.getState().replay as LossStory;
+  await replayLoss(workspace.session);
+  const story = guidedStore.get(workspace.session).replay as LossStory;
   await until(() => summaryNow().nowUs === story.write.ackedAtUs);
   return story;
 }
@@ -67,20 +67,22 @@ test.each([
 ])('a loss by $reason in $setup.scenario is replayed without changing the run', async (one) => {
   await openPaused(one.setup);
   await play(one.script);
-  const before = [await askHost('run.hash', null), await askHost('branch.tree', null)];
+  const before = [await workspace.ask('run.hash', null), await workspace.ask('branch.tree', null)];
   const story = await startReplay();
   const seen = [];
   for (const { kind, atUs } of story.stops) {
-    await playToStop(atUs);
+    await playToStop(workspace.session, atUs);
     await finishSlowMotion();
     seen.push(`${kind}:${summaryNow().marks?.followed?.status}`);
   }
-  await endLossReplay();
+  await endLossReplay(workspace.session);
 
   expect(story.reason).toBe(one.reason);
   expect(seen.join(' ')).toMatch(one.stops);
-  expect([await askHost('run.hash', null), await askHost('branch.tree', null)]).toEqual(before);
-  expect(runStore.getState().transport.playing).toBe(false);
+  expect([await workspace.ask('run.hash', null), await workspace.ask('branch.tree', null)]).toEqual(
+    before,
+  );
+  expect(workspace.session.state.transport.playing).toBe(false);
 });
 
 test('the replay prefers the user’s own write, and ends when the user acts', async () => {
@@ -92,6 +94,6 @@ test('the replay prefers the user’s own write, and ends when the user acts', a
   expect(summaryNow().marks?.followed?.command).toBe('SET name Ada');
 
   await typeLine('SET name Bob');
-  expect(guidedStore.getState().replay).toBeNull();
+  expect(guidedStore.get(workspace.session).replay).toBeNull();
   expect(summaryNow().marks?.followed?.command).toBe('SET name Bob');
 });

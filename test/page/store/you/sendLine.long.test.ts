@@ -5,9 +5,9 @@ import { SENTINEL_SETUP } from '../../../../src/model/formats/setup/sentinelSetu
 import { giveInput } from '../../../../src/page/store/actions.ts';
 import { consoleStore } from '../../../../src/page/store/console/consoleLog.ts';
 import { noticeStore } from '../../../../src/page/store/notices.ts';
-import { inputsOfBranch, runStore } from '../../../../src/page/store/run.ts';
 import { advance, openPaused, summaryNow, typeLine } from '../../../support/guidedPage.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 let host: QuickHost;
 beforeEach(async () => {
@@ -27,8 +27,8 @@ test('a paused run advances only to the reply, which the workbench also shows', 
 
   expect(await replyTo('SET name Ada')).toBe('OK');
   expect(summaryNow().nowUs - nowUs).toBeLessThan(10_000);
-  expect(runStore.getState().transport.playing).toBe(false);
-  expect(consoleStore.getState().entries.map(({ kind }) => kind)).toEqual([
+  expect(workspace.session.state.transport.playing).toBe(false);
+  expect(consoleStore.get(workspace.session).entries.map(({ kind }) => kind)).toEqual([
     'prompt',
     'redirect',
     'reply',
@@ -41,7 +41,10 @@ test.each([DEFAULT_SETUP, SENTINEL_SETUP])(
     await openPaused(setup);
     await typeLine('SET name Ada');
     await advance(0.1);
-    await giveInput({ type: 'node.kill', node: consoleStore.getState().node });
+    await giveInput(workspace.session, {
+      type: 'node.kill',
+      node: consoleStore.get(workspace.session).node,
+    });
     await advance(6);
 
     expect(await replyTo('GETSET name Bob')).toBe('"Ada"');
@@ -67,7 +70,7 @@ test('a line that is no command is not sent', async () => {
   }
 
   expect(codes).toEqual(['youQuotes', 'youNotCommand', 'youTooLong']);
-  expect(inputsOfBranch()).toEqual([]);
+  expect(workspace.session.inputs).toEqual([]);
 });
 
 test('no password reaches the picture', async () => {

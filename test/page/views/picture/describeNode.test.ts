@@ -1,7 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { english } from '../../../../src/page/app/strings/words.ts';
 import { readFacts } from '../../../../src/page/store/nodeFacts.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { NodeField, NodeRole } from '../../../../src/model/protocol/Frame.ts';
 import { describeNode } from '../../../../src/page/views/picture/describeNode.ts';
 import { DEFAULT_RUN } from '../../../support/defaultRun.ts';
@@ -9,17 +8,18 @@ import { emptySummary } from '../../../support/emptySummary.ts';
 import { sentinelView } from '../../../support/sentinelView.ts';
 import { fakeRun } from '../../../support/traceFixtures.ts';
 import { addStrings, translatorFor } from '../../../../src/text/i18n/translate.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 addStrings('en', english);
 const { nodes } = fakeRun(1, 0);
 const facts = readFacts(new Float64Array(NodeField.size), 0);
 
-afterEach(() => runStore.setState({ setup: null, summary: null }));
+afterEach(() => workspace.session.setState({ setup: null, summary: null }));
 
 function descriptionOf(mode: 'cluster' | 'standalone'): string {
   const config = { 'cluster-enabled': mode === 'cluster' ? 'yes' : 'no' };
-  runStore.setState({ setup: { ...DEFAULT_RUN, config } });
-  return describeNode(translatorFor('en'), 0, facts, nodes);
+  workspace.session.setState({ setup: { ...DEFAULT_RUN, config } });
+  return describeNode(workspace.session, translatorFor('en'), 0, facts, nodes);
 }
 
 test('a cluster master is described with its slots, and a standalone server without', () => {
@@ -35,7 +35,13 @@ test('a Sentinel is described with its view of its least healthy master', () => 
     sentinelView({ node: 0, master: 1, isSdown: true }),
   ];
   const watched = fakeRun(2, 0).nodes;
-  runStore.setState({ summary: { ...emptySummary, nodes: watched, sentinels } });
-  const sentence = describeNode(translatorFor('en'), 0, readFacts(fields, 0), nodes);
+  workspace.session.setState({ summary: { ...emptySummary, nodes: watched, sentinels } });
+  const sentence = describeNode(
+    workspace.session,
+    translatorFor('en'),
+    0,
+    readFacts(fields, 0),
+    nodes,
+  );
   expect(sentence).toBe('A, Sentinel, up, B is down (SDOWN)');
 });

@@ -16,14 +16,12 @@ import { instanceEnd } from '../../../../src/page/charts/cards/clientEnds.ts';
 import { openRun } from '../../../../src/page/store/actions.ts';
 import { linkFault } from '../../../../src/page/store/faultActions.ts';
 import { isolateWithClient } from '../../../../src/page/store/isolateWithClient.ts';
-import { connectHost } from '../../../../src/page/store/link/link.ts';
 import {
   cancelProposal,
   confirmProposal,
   proposalStore,
   setClientSide,
 } from '../../../../src/page/store/partitionProposal.ts';
-import { runStore } from '../../../../src/page/store/run.ts';
 import { runFault } from '../../../../src/page/store/runFault.ts';
 import {
   describeClientSides,
@@ -36,6 +34,8 @@ import { startWords } from '../../../../tools/screen/startWords.ts';
 import { scriptedRun } from '../../../support/cardsOf.ts';
 import { FakeHost } from '../../../support/fakeHost.ts';
 import type { ObservedRun } from '../../../support/observedRun.ts';
+import { replaceWorkspace, workspace } from '../../../support/workspace.ts';
+import { connectHost } from '../../../../src/page/store/session/connectHost.ts';
 
 const NODES = [0, 1, 2, 3, 4, 5];
 const SETTINGS = fc.constantFrom(
@@ -61,18 +61,18 @@ let host: FakeHost;
 beforeAll(startWords);
 beforeEach(async () => {
   host = new FakeHost();
-  const ready = connectHost(host);
+  const ready = connectHost(workspace, host);
   host.start();
   host.terminate();
   await ready;
-  await openRun(DEFAULT_SETUP);
+  await openRun(workspace, DEFAULT_SETUP);
   host.tick(1_000);
 });
-afterEach(() => runStore.setState(runStore.getInitialState(), true));
+afterEach(replaceWorkspace);
 
 /** Returns the inputs that the page sends during an action. */
 async function inputsOf(run: ObservedRun, act: () => unknown): Promise<readonly WorldInput[]> {
-  runStore.setState({ summary: run.summary });
+  workspace.session.setState({ summary: run.summary });
   host.asked.length = 0;
   await act();
   return host.asked.flatMap(({ name, payload }) =>
@@ -84,14 +84,16 @@ async function inputsOf(run: ObservedRun, act: () => unknown): Promise<readonly 
 function drawAround(group: readonly number[], isUpwards: boolean): void {
   const places = NODES.map((index) => ({ index, x: group.includes(index) ? 0 : 10, y: index }));
   const points = [-1, 7].map((y) => ({ x: 5, y: isUpwards ? 6 - y : y }));
-  endStroke(places, { kind: 'wall', points }, [{ x: 10, y: -1 }]);
+  endStroke(workspace.session, places, { kind: 'wall', points }, [{ x: 10, y: -1 }]);
 }
 
 /** @param choices the side of each instance, where 0 is the group's side */
 function confirmWith(group: readonly number[], choices: readonly InstanceSide[]): Promise<void> {
-  const isFirst = proposalStore.getState().proposal?.sides[0]?.includes(group[0] ?? -1);
-  choices.forEach((side, at) => setClientSide(at, side === 'both' || isFirst ? side : 1 - side));
-  return confirmProposal();
+  const isFirst = proposalStore.get(workspace.session).proposal?.sides[0]?.includes(group[0] ?? -1);
+  choices.forEach((side, at) =>
+    setClientSide(workspace.session, at, side === 'both' || isFirst ? side : 1 - side),
+  );
+  return confirmProposal(workspace.session);
 }
 
 test('the same sides give the same inputs in every control, and the engine puts the clients there', async () => {
@@ -107,17 +109,17 @@ test('the same sides give the same inputs in every control, and the engine puts 
       const ofDialog = partitionInputs(summary, { sides, clients });
 
       for (const propose of [
-        () => runFault('isolate', group),
-        () => runFault('isolate', others),
+        () => runFault(workspace.session, 'isolate', group),
+        () => runFault(workspace.session, 'isolate', others),
         () => drawAround(group, false),
         () => drawAround(group, true),
-        () => moveNodes([NODES], group, -1),
-        () => moveNodes([NODES], others, -1),
+        () => moveNodes(workspace.session, [NODES], group, -1),
+        () => moveNodes(workspace.session, [NODES], others, -1),
       ]) {
         expect(await inputsOf(run, propose)).toEqual([]);
         expect(await inputsOf(run, () => confirmWith(group, chosen))).toEqual(ofDialog);
       }
-      expect(await inputsOf(run, () => isolate(group))).toEqual(
+      expect(await inputsOf(run, () => isolate(workspace.session, group))).toEqual(
         partitionInputs(summary, { sides, clients: defaults }),
       );
 
@@ -169,8 +171,9 @@ test('a new side replaces the present cut only when it is confirmed', async () =
   const run = scriptedRun('instances 2', ['1 cut A, client 1 from all'], 1);
   const { sides } = run.summary.reachability;
 
-  expect(await inputsOf(run, () => moveNodes(sides, [1], -1))).toEqual([]);
-  for (const input of await inputsOf(run, confirmProposal)) run.give(input);
+  expect(await inputsOf(run, () => moveNodes(workspace.session, sides, [1], -1))).toEqual([]);
+  for (const input of await inputsOf(run, () => confirmProposal(workspace.session)))
+    run.give(input);
 
   const { reachability } = run.summary;
   expect(reachability.sides).toEqual([[0], [1], [2, 3, 4, 5]]);
@@ -184,14 +187,15 @@ test('a line between the clients and all nodes proposes to cut off only the clie
   const run = scriptedRun('rate 20', [], 0);
   await inputsOf(run, () => drawAround(NODES, false));
 
-  expect(await inputsOf(run, confirmProposal)).toEqual([
+  expect(await inputsOf(run, () => confirmProposal(workspace.session))).toEqual([
     { type: 'link.cut', from: NODES, to: [], ways: 'both', clients: true },
   ]);
 });
 
 test('moving an instance between existing sides needs no confirmation', async () => {
   const run = scriptedRun('rate 20', ['1 isolate A'], 1);
-  const move = () => moveNodes(run.summary.reachability.sides, [instanceEnd(0)], 1);
+  const move = () =>
+    moveNodes(workspace.session, run.summary.reachability.sides, [instanceEnd(0)], 1);
 
   expect(await inputsOf(run, move)).toMatchObject([
     { type: 'link.heal' },
@@ -200,14 +204,14 @@ test('moving an instance between existing sides needs no confirmation', async ()
 });
 
 test.each([
-  ['is cancelled', cancelProposal],
-  ['belongs to an earlier run', () => openRun(DEFAULT_SETUP)],
+  ['is cancelled', () => cancelProposal(workspace.session)],
+  ['belongs to an earlier run', () => openRun(workspace, DEFAULT_SETUP)],
 ])('a proposal that %s gives no input', async (_, end) => {
   const run = scriptedRun('rate 20', [], 0);
-  await inputsOf(run, () => runFault('isolate', [0]));
+  await inputsOf(run, () => runFault(workspace.session, 'isolate', [0]));
   await inputsOf(run, end);
 
-  expect(await inputsOf(run, confirmProposal)).toEqual([]);
+  expect(await inputsOf(run, () => confirmProposal(workspace.session))).toEqual([]);
 });
 
 test.each<[readonly InstanceSide[], string]>([

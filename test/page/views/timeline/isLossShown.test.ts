@@ -6,6 +6,7 @@ import { readTimeline } from '../../../../src/page/views/timeline/readTimeline.t
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { openOnPage, partition } from '../../../support/overviewOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -14,7 +15,7 @@ function findLossMarks(summary: RunSummary): {
   row: boolean | undefined;
   axis: boolean | undefined;
 } {
-  const timeline = readTimeline(summary, {
+  const timeline = readTimeline(workspace.session, summary, {
     t: translatorFor('en'),
     choice: AUTOMATIC,
     isNarrow: false,

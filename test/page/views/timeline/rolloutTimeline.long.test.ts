@@ -6,13 +6,14 @@ import { readSettings } from '../../../../src/model/formats/settings/readSetting
 import { countSetup } from '../../../../src/model/formats/setup/countSetup.ts';
 import { expandSetup } from '../../../../src/model/formats/setup/expandSetup.ts';
 import { translatorFor } from '../../../../src/text/i18n/translate.ts';
-import { nameOf } from '../../../../src/page/store/nodeNames.ts';
 import type { LaneRow } from '../../../../src/page/views/timeline/failover/laneRows.ts';
 import { eventText } from '../../../../src/page/views/shared/labels/eventText.ts';
 import { FollowedModel } from '../../../../src/page/views/shared/runData/FollowedModel.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { timelineOf } from '../../../support/overviewOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { namesOf } from '../../../../src/page/store/nodeNames.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -81,11 +82,11 @@ test('an automatic restart is neither a manual action nor a fault of the user', 
   const run = runOf('mode replication').kill(0).to(9_000);
   const { phaseTracks } = timelineOf(run);
   const texts = run.sink.events.map((event) =>
-    eventText(event, nameOf, String, translatorFor('en')),
+    eventText(workspace.session, event, namesOf(workspace.session), String, translatorFor('en')),
   );
 
   expect(phaseTracks[0]?.title).toBe('Restart');
-  expect(new FollowedModel().read(0)?.faults.count).toBe(1);
+  expect(new FollowedModel(workspace.session).read(0)?.faults.count).toBe(1);
   expect(texts).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^A will be restarted in [\d.]+ m?s$/),

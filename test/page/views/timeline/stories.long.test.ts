@@ -9,6 +9,7 @@ import { TIMELINE_STORIES, type TimelineStory } from './timelineStories.table.ts
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import { scriptedRun } from '../../../support/cardsOf.ts';
 import { timelineOf, type ShownTimeline } from '../../../support/overviewOf.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -84,8 +85,8 @@ test('clients wait for the shard that is down at the time, and not for one that 
   const seconds = Array.from({ length: 10 }, (_, at) =>
     clientSecond(run.to((5 + at) * 1_000).world),
   );
-  applyClientSeconds({ seconds, reset: true });
-  onTestFinished(() => applyClientSeconds({ seconds: [], reset: true }));
+  applyClientSeconds(workspace.session, { seconds, reset: true });
+  onTestFinished(() => applyClientSeconds(workspace.session, { seconds: [], reset: true }));
   const target = timelineOf(run).requests.find(({ title }) => title === 'Writes to shard B');
 
   expect(labelsOf(target).filter((label) => label.includes('waiting'))).toEqual([

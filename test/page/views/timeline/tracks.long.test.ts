@@ -21,6 +21,7 @@ import { episodeOf } from '../../../../src/page/views/timeline/readTimeline.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { partition, timelineOf } from '../../../support/overviewOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { workspace } from '../../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -32,7 +33,7 @@ function rowsWith(run: ObservedRun, ...tracks: readonly TrackName[]): ReadonlyMa
   const additions = { tracks, words, focus: null, event: null, future: null };
   const { nodes, requests, added } = timelineOf(run, AUTOMATIC, {
     tracks,
-    add: (rows, facts) => withAddedRows(rows, facts, additions),
+    add: (rows, facts) => withAddedRows(workspace.session, rows, facts, additions),
   });
   return new Map([...nodes, ...requests, ...added].map((row) => [row.title, row]));
 }
@@ -121,8 +122,8 @@ test('the rows of healthy shards say when the clients are waiting for another sh
   const seconds = [secondAt(2_000), secondAt(3_000)];
   run.kill(A);
   seconds.push(secondAt(4_000));
-  applyClientSeconds({ seconds, reset: true });
-  onTestFinished(() => applyClientSeconds({ seconds: [], reset: true }));
+  applyClientSeconds(workspace.session, { seconds, reset: true });
+  onTestFinished(() => applyClientSeconds(workspace.session, { seconds: [], reset: true }));
 
   expect(stalledClients(run.summary.clients)?.shards).toEqual([A]);
   expect(seconds[2]?.okSamples?.reduce((sum, ok) => sum + ok)).toBe(seconds[2]?.ok);
@@ -164,7 +165,7 @@ test('after SIGTERM, the details count from the signal as the tracks do', () => 
   );
   const episode = episodeOf(run.summary, key);
   if (episode === null || framed === null) throw new Error('expected a failover');
-  const summed = phaseCsv(episode).slice(1, -1);
+  const summed = phaseCsv(workspace.session, episode).slice(1, -1);
 
   expect(summed[0]?.slice(0, 3)).toEqual(['shutdown', 'done', framed.startUs / 1e6]);
   expect(summed.reduce((sum, row) => sum + Number(row[3]), 0)).toBeCloseTo(

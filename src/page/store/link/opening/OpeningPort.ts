@@ -143,6 +143,7 @@ export class OpeningPort implements WorkerPort {
       return;
     }
     this.#playback = new Playback(opening, (event) => this.#deliver(event));
+    this.#deliver({ kind: 'event', name: 'run.replaced', payload: null });
     this.#answer(message, opening.answer);
     this.#catchUp();
   }
@@ -165,7 +166,9 @@ export class OpeningPort implements WorkerPort {
     if (message.kind === 'event' && message.name === 'transport.state' && this.#isStarting) return;
     if (message.kind === 'answer' && message.id < 0) this.#onAnswer(message.id);
     else if (this.#playback === null || message.kind === 'answer') this.#deliver(message);
-    else if (message.name !== 'host.ready') this.#receiveEarly(message);
+    // The engine opens the run that is already on the screen.
+    else if (message.name !== 'host.ready' && message.name !== 'run.replaced')
+      this.#receiveEarly(message);
   }
 
   #receiveEarly(message: EventMessage): void {

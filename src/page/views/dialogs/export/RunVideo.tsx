@@ -8,9 +8,7 @@ import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import type { Moment } from '../../../../model/protocol/moments/Moment.ts';
 import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import type { RunPosition } from '../../../../model/protocol/RunPosition.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { readOpenRun } from '../../../store/readOpenRun.ts';
-import { runStore } from '../../../store/run.ts';
 import { isNumberIn } from '../../../ui/isNumberIn.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { latestSummary } from '../../shared/runData/latestSummary.ts';
@@ -19,6 +17,8 @@ import styles from './Export.module.css';
 import { LessonVideo } from './LessonVideo.tsx';
 import { listRanges, RANGE_STEP_US, type NamedRange } from './listRanges.ts';
 import { Failure, Preview } from './Preview.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface Recording {
   readonly run: RunPosition;
@@ -29,21 +29,29 @@ interface Recording {
 
 /** Makes the video of a period of the open run, which must be paused. */
 export function RunVideo({ masked }: { readonly masked: PairedRun | null }): ReactNode {
+  const session = useSession();
   const t = useT();
   const [recording, setRecording] = useState<Recording | Error>();
-  useEffect(() => void readRecording(masked, t).then(setRecording, setRecording), [masked, t]);
+  useEffect(
+    () => void readRecording(session, masked, t).then(setRecording, setRecording),
+    [session, masked, t],
+  );
   if (recording === undefined) return <Preview>{null}</Preview>;
   if (recording instanceof Error) return <Failure why={recording.message} />;
   return <RangeVideo {...recording} />;
 }
 
-async function readRecording(masked: PairedRun | null, t: T): Promise<Recording> {
-  const open = await readOpenRun();
-  const { summary, isLive } = runStore.getState();
+async function readRecording(
+  session: RunSession,
+  masked: PairedRun | null,
+  t: T,
+): Promise<Recording> {
+  const open = await readOpenRun(session);
+  const { summary, isLive } = session.state;
   if (open === null || summary === null || isLive) throw new Error(t('export.live'));
-  const moments = valueOf(await askHost('run.moments', null));
-  const zoom = cameraStore.getState().zoom && currentView();
-  const ranges = listRanges(latestSummary(summary), zoom, t);
+  const moments = valueOf(await session.ask('run.moments', null));
+  const zoom = cameraStore.get(session).zoom && currentView(session);
+  const ranges = listRanges(latestSummary(session, summary), zoom, t);
   if (ranges.length === 0) throw new Error(t('export.notStarted'));
   const view = document.querySelector('[data-testid="mesh"]')?.clientWidth ? 'mesh' : 'overview';
   return { run: { ...open.run, ...masked }, moments, ranges, view };

@@ -1,7 +1,6 @@
 import { version } from '../../../../../package.json';
 import { useT } from '../../shared/language/useT.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import {
   MOTIONS,
   setLetterKeys,
@@ -18,6 +17,7 @@ import { KeyList } from './KeyList.tsx';
 import { LegendList } from '../../picture/legend/Legend.tsx';
 import { serversInUse } from '../../../store/nodeServers.ts';
 import { serverVersion } from '../../../../model/formats/settings/serverFacts.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * The help dialog. It explains the page's symbols and keyboard shortcuts, and the ways in

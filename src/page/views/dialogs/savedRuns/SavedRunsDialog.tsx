@@ -14,7 +14,6 @@ import {
 } from '../../../store/saved/savedRuns.ts';
 import { openDialog } from '../../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { useRun } from '../../../store/run.ts';
 import { useSettings } from '../../../store/settings.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
@@ -25,18 +24,20 @@ import { Outcome } from './Outcome.tsx';
 import { OwnRow } from './OwnRow.tsx';
 import { formatWhen } from './formatWhen.ts';
 import { runTitle } from './runTitle.ts';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 import styles from './SavedRuns.module.css';
 
 /** Lists the open run and the runs saved in this browser. */
 export function SavedRunsDialog() {
+  const workspace = useWorkspace();
   const t = useT();
   useEffect(followOtherTabs, []);
-  useEffect(() => void saveOpenRun().then(() => changeSavedRuns()), []);
+  useEffect(() => void saveOpenRun(workspace).then(() => changeSavedRuns()), [workspace]);
   const runs = useKept((kept) => kept.runs);
   const storageError = useKept((kept) => kept.storageError);
   const deleted = useKept((kept) => kept.deleted);
   const showsOpen = !useLesson(isLessonOpen);
-  const open = runs.find(({ key }) => showsOpen && key === keyOfOpenRun());
+  const open = runs.find(({ key }) => showsOpen && key === keyOfOpenRun(workspace));
   const others = runs.filter((run) => run !== open);
   return (
     <Modal
@@ -48,7 +49,7 @@ export function SavedRunsDialog() {
       {storageError !== null && (
         <p className={styles.storageError}>
           {t(`savedRuns.storage_${storageError}`)}{' '}
-          <Button onClick={() => void saveRunFile()}>{t('topbar.saveFile')}</Button>
+          <Button onClick={() => void saveRunFile(workspace)}>{t('topbar.saveFile')}</Button>
         </p>
       )}
       <ul>
@@ -71,6 +72,7 @@ export function SavedRunsDialog() {
 }
 
 function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
+  const workspace = useWorkspace();
   const t = useT();
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
@@ -79,8 +81,8 @@ function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
       title={kept ? runTitle(kept) : scenarioTitle(scenario)}
       name={kept?.name ?? ''}
       onOpen={() => openDialog(null)}
-      onName={(name) => void nameOpenRun(name)}
-      onSave={() => void saveRunFile()}
+      onName={(name) => void nameOpenRun(workspace, name)}
+      onSave={() => void saveRunFile(workspace)}
       onDelete={kept && (() => void deleteKept(kept))}
     >
       <b>{t('savedRuns.openNow')}</b> · {formatClock(second * 1_000_000, 1_000_000)}
@@ -89,6 +91,7 @@ function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
 }
 
 function KeptRow({ run }: { readonly run: SavedRun }) {
+  const workspace = useWorkspace();
   const t = useT();
   const language = useSettings((settings) => settings.language);
   const [nowMs] = useState(Date.now);
@@ -100,7 +103,7 @@ function KeptRow({ run }: { readonly run: SavedRun }) {
     <OwnRow
       title={runTitle(run)}
       name={run.name}
-      onOpen={() => void openSavedRun(run)}
+      onOpen={() => void openSavedRun(workspace, run)}
       onName={(name) => void renameKept(run, name)}
       onSave={() => void save()}
       onDelete={() => void deleteKept(run)}

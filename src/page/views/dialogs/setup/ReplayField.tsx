@@ -10,6 +10,7 @@ import type {
 } from '../../../../model/formats/replay/parseReplay.ts';
 import { unwrapCommands } from '../../../../analysis/twin/texts/textsIn.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './ReplayField.module.css';
 
 interface ReplayFieldProps {
@@ -34,10 +35,11 @@ interface ReplayFieldProps {
  * by this component.
  */
 export function ReplayField({ parsed, hasReplay, isCluster, onRemove }: ReplayFieldProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const chooser = useRef<HTMLInputElement>(null);
   function onChoose({ target }: ChangeEvent<HTMLInputElement>): void {
-    void dropFiles([...(target.files ?? [])]);
+    void dropFiles(workspace, [...(target.files ?? [])]);
     // Reset the input so that the same file can be chosen again after it is corrected.
     target.value = '';
   }

@@ -7,7 +7,6 @@ import { countSetup } from '../../../../model/formats/setup/countSetup.ts';
 import { forgetTraffic, useImportedTraffic } from '../../../files/importedTraffic.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { parseReplay } from '../../../../model/formats/replay/parseReplay.ts';
-import { useRun } from '../../../store/run.ts';
 import { runAgain } from '../../../store/compare/comparisonRunner.ts';
 import { Modal } from '../../../ui/Modal.tsx';
 import styles from './SetupDialog.module.css';
@@ -18,6 +17,7 @@ import { findProblems } from './setupProblems.ts';
 import { formToBegin, formToRepeat } from './setupStart.ts';
 import { openSupported } from '../../../store/switchServer.ts';
 import { templateFor } from '../../../../model/formats/setup/labSetup.ts';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 
 /** The dialog for a custom run: topology, settings, network, and workload or recorded traffic. */
 export function SetupDialog() {
@@ -43,6 +43,7 @@ function close(): void {
 }
 
 function SetupBody() {
+  const workspace = useWorkspace();
   const opened = useRun((run) => run.setup);
   const setup = opened && countSetup(templateFor(opened));
   const [form, setForm] = useState<SetupForm | null>(setup && formToBegin(setup));
@@ -63,11 +64,11 @@ function SetupBody() {
     wanted = form,
   ): Promise<void> => {
     if (findProblems(form).length > 0 || isReplayWrong) return;
-    if (await openSupported(runOf(wanted), open)) close();
+    if (await openSupported(workspace, runOf(wanted), open)) close();
   };
   const onSubmit = (event: FormEvent): void => {
     event.preventDefault();
-    void start(openRun);
+    void start((wanted) => openRun(workspace, wanted));
   };
   return (
     <form className={styles.form} onSubmit={onSubmit}>
@@ -75,7 +76,9 @@ function SetupBody() {
       <SetupFoot
         {...{ form, setup, isReplayWrong }}
         onChange={change}
-        onRepeat={() => void start(runAgain, formToRepeat(form, setup))}
+        onRepeat={() =>
+          void start((wanted) => runAgain(workspace, wanted), formToRepeat(form, setup))
+        }
         onClose={close}
       />
     </form>

@@ -4,7 +4,6 @@ import type { CountedSetup } from '../../../../model/protocol/CountedSetup.ts';
 import { setWorkload } from '../../../store/actions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useBehaviour } from '../../../store/behaviourOf.ts';
-import { inputsOfBranch } from '../../../store/run.ts';
 import styles from './SetupDialog.module.css';
 import {
   canSettle,
@@ -16,6 +15,7 @@ import {
 } from './setupForm.ts';
 import { findProblems, warningsOf } from './setupProblems.ts';
 import { clusterSize, isColdSlow, linksOf } from './setupStart.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface FootProps {
   readonly form: SetupForm;
@@ -32,12 +32,13 @@ interface FootProps {
  * only the recorded commands, or repeating the current run.
  */
 export function SetupFoot(props: FootProps) {
+  const session = useSession();
   const { form, setup, isReplayWrong, onChange, onRepeat, onClose } = props;
   const t = useT();
   const isInRange = findProblems(form).length === 0;
   const isRight = isInRange && !isReplayWrong;
   const wrong = isInRange ? t('setup.replayWrong') : <FirstProblem form={form} />;
-  const inputCount = useBehaviour().canVarySetup ? inputsOfBranch().length : 0;
+  const inputCount = useBehaviour().canVarySetup ? session.inputs.length : 0;
   const total = isRight ? describeTotal(form, t) : '';
   return (
     <footer className={styles.foot}>
@@ -45,7 +46,9 @@ export function SetupFoot(props: FootProps) {
       <output className={isRight ? styles.total : styles.wrong}>{isRight ? total : wrong}</output>
       {isRight && form.replay !== setup.workload.replay && isOnlyWorkloadChanged(form, setup) && (
         <Button
-          onClick={() => void setWorkload(workloadOf(form)).then((isSet) => isSet && onClose())}
+          onClick={() =>
+            void setWorkload(session, workloadOf(form)).then((isSet) => isSet && onClose())
+          }
         >
           {t('setup.applyWorkload')}
         </Button>

@@ -2,9 +2,11 @@ import { useT } from '../../shared/language/useT.ts';
 import styles from './ShareDialog.module.css';
 import { STARTS, startTimeOf } from './shareFrom.ts';
 import type { RunToShare } from './useSharedRun.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The fields for the title of a shared run, and for the time at which it opens. */
 export function RunOpening({ run }: { readonly run: RunToShare }) {
+  const session = useSession();
   const t = useT();
   return (
     <>
@@ -27,7 +29,7 @@ export function RunOpening({ run }: { readonly run: RunToShare }) {
               type="radio"
               name="share-start"
               checked={run.start === one}
-              disabled={startTimeOf(one, run.nowUs) === null}
+              disabled={startTimeOf(session, one, run.nowUs) === null}
               onChange={() => run.setStart(one)}
             />
             {t(`share.start_${one}`)}

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { useT } from '../../shared/language/useT.ts';
 import { canOpenStart, openDialog, useLayout } from '../../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
@@ -11,6 +10,7 @@ import { Modal } from '../../../ui/Modal.tsx';
 import { PresentOffer } from './PresentOffer.tsx';
 import styles from './ShareDialog.module.css';
 import { ShareRun } from './ShareRun.tsx';
+import { useScopedStore, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const ShareLesson = lazyComponent(() =>
   import('./ShareLesson.tsx').then((part) => part.ShareLesson),
@@ -20,7 +20,7 @@ const ShareLesson = lazyComponent(() =>
 export function ShareDialog() {
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'share');
-  const edited = useStore(editedLessonStore, ({ lesson }) => lesson);
+  const edited = useScopedStore(editedLessonStore, ({ lesson }) => lesson);
   const played = useLesson(({ state }) => state?.lesson ?? null);
   const isBuiltIn = useLesson(({ isUserSupplied }) => !isUserSupplied) && edited === null;
   const [wantsOther, setWantsOther] = useState(false);
@@ -56,14 +56,16 @@ export function ShareDialog() {
 }
 
 function MakeLesson() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const isExercise = useLesson(isLessonOpen);
   const make = async (): Promise<void> => {
     const { makeLesson } = await import('../../../store/lessonEditor/openEditor.ts');
     openDialog(null);
-    await makeLesson();
+    await makeLesson(workspace);
   };
-  if (isExercise || !canOpenStart()) return null;
+  if (isExercise || !canOpenStart(session)) return null;
   return (
     <div className={`${styles.foot} ${styles.other}`}>
       <span className={styles.quiet}>{t('share.makeNote')}</span>

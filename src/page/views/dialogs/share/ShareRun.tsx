@@ -1,7 +1,6 @@
 import { useState, type ComponentType } from 'react';
 import type { RequestError } from '../../../../model/protocol/messages.ts';
 import { saveRunFile } from '../../../files/sharedRuns.ts';
-import { inputsOfBranch, runStore, useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { RunVideo, ScreenPicture } from '../export/forms.ts';
@@ -19,6 +18,7 @@ import { LinkLimits } from './LinkLimits.tsx';
 import { runFileFrom } from './shareFrom.ts';
 import { assert } from '../../../../model/base/assert.ts';
 import { serversInUse } from '../../../store/nodeServers.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface FormProps {
   readonly run: RunToShare;
@@ -61,6 +61,7 @@ function pictured(Form: ComponentType<Pick<RunToShare, 'masked'>>): ComponentTyp
 }
 
 function RunLink({ run, onFile }: FormProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const branch = useRun(({ branches, transport }) =>
     branches.find((one) => one.id === transport.branch),
@@ -75,7 +76,7 @@ function RunLink({ run, onFile }: FormProps) {
     <>
       <RunOpening run={run} />
       <LinkField link={link} note={`${state} ${t('share.paused')}`}>
-        <Button disabled={link === ''} onClick={() => void saveRunFile(run.masked)}>
+        <Button disabled={link === ''} onClick={() => void saveRunFile(workspace, run.masked)}>
           {t('share.save')}
         </Button>
       </LinkField>
@@ -96,12 +97,13 @@ function RunEmbed({ run, onFile }: FormProps) {
 }
 
 function RunHtmlFile({ run }: FormProps) {
+  const session = useSession();
   const getSubject = async (): Promise<FileSubject> => {
     const panel = findShownView();
-    const { setup } = runStore.getState();
-    const inputs = inputsOfBranch();
-    const servers = serversInUse(runStore.getState());
-    const file = await runFileFrom(run.start, run.nowUs, run.masked);
+    const { setup } = session.state;
+    const inputs = session.inputs;
+    const servers = serversInUse(session.state);
+    const file = await runFileFrom(session, run.start, run.nowUs, run.masked);
     if (!file.ok) throw new Error(file.error.text);
     assert(setup !== null, 'a run is open');
     return { run: { setup, inputs }, text: file.value, title: run.title.trim(), panel, servers };
@@ -116,13 +118,14 @@ function RunHtmlFile({ run }: FormProps) {
 
 /** Explains why no link could be created. If the run is too long for a link, it offers a file. */
 function NoLink({ run, error, onFile }: FormProps & { readonly error: RequestError }) {
+  const workspace = useWorkspace();
   const t = useT();
   if (error.code !== 'linkTooLong')
     return <p role="alert">{t('share.failed', { text: error.text })}</p>;
   return (
     <div className={styles.foot}>
       <span>{t('share.tooLong')}</span>
-      <Button onClick={() => void saveRunFile(run.masked)}>{t('share.save')}</Button>
+      <Button onClick={() => void saveRunFile(workspace, run.masked)}>{t('share.save')}</Button>
       <Button look="strong" onClick={onFile}>
         {t('share.toFile')}
       </Button>

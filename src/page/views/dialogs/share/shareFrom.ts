@@ -7,10 +7,10 @@ import type { Answer, RequestError } from '../../../../model/protocol/messages.t
 import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { requestOrNotify } from '../../../store/actions.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { oneAtATime } from '../../../store/oneAtATime.ts';
-import { runStore } from '../../../store/run.ts';
 import { traceStore } from '../../../store/trace.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { perRun } from '../../../store/session/scoped.ts';
 
 export const STARTS = ['fault', 'now', 'beginning'] as const;
 export type ShareStart = (typeof STARTS)[number];
@@ -38,49 +38,47 @@ export function firstFaultUs(events: readonly TraceEvent[], nowUs: number): numb
 }
 
 /** @returns null if the run has no such starting point */
-export function startTimeOf(start: ShareStart, nowUs: number): number | null {
-  if (start === 'fault') return firstFaultUs(traceStore.getState().list.events, nowUs);
+export function startTimeOf(session: RunSession, start: ShareStart, nowUs: number): number | null {
+  if (start === 'fault') return firstFaultUs(traceStore.get(session).list.events, nowUs);
   return start === 'now' ? nowUs : 0;
 }
 
-/**
- * Create share links one at a time, because creating a link seeks the simulation to that link's
- * start time.
- */
-const inTurn = oneAtATime();
-
-/**
- * `interrupted` identifies the run that was playing when it was paused for sharing, by its
- * `generation` counter, or is 0 if there is none. `holders` counts the share dialogs that keep the
- * run paused.
- */
-let interrupted = 0;
-let holders = 0;
-
-const openRun = (): number => runStore.getState().generation;
+const sharingOf = perRun(() => ({
+  /**
+   * Create share links one at a time, because creating a link seeks the simulation to that link's
+   * start time.
+   */
+  inTurn: oneAtATime(),
+  /** Whether the run was playing when it was paused for sharing. */
+  wasPlaying: false,
+  /** The number of share dialogs that keep the run paused. */
+  holders: 0,
+}));
 
 /**
  * Pauses the run for sharing.
  *
  * @returns the exact virtual time at which it paused, which the page's clock may not show yet
  */
-export function pauseForSharing(): Promise<number> {
-  holders++;
-  if (runStore.getState().transport.playing) interrupted = openRun();
-  return inTurn(async () => {
-    await askHost('transport.pause', null);
-    const here = await askHost('run.attach', null);
-    return here.ok ? here.value.nowUs : runStore.getState().transport.nowUs;
+export function pauseForSharing(session: RunSession): Promise<number> {
+  const sharing = sharingOf(session);
+  sharing.holders++;
+  if (session.state.transport.playing) sharing.wasPlaying = true;
+  return sharing.inTurn(async () => {
+    await session.ask('transport.pause', null);
+    const here = await session.ask('run.attach', null);
+    return here.ok ? here.value.nowUs : session.state.transport.nowUs;
   });
 }
 
 /** Resumes the run if it was playing, unless it has been paused for sharing again. */
-export function resumeAfterSharing(): void {
-  holders--;
-  void inTurn(async () => {
-    if (holders > 0 || interrupted !== openRun()) return;
-    interrupted = 0;
-    await requestOrNotify('transport.play', null);
+export function resumeAfterSharing(session: RunSession): void {
+  const sharing = sharingOf(session);
+  sharing.holders--;
+  void sharing.inTurn(async () => {
+    if (sharing.holders > 0 || !sharing.wasPlaying) return;
+    sharing.wasPlaying = false;
+    await requestOrNotify(session, 'transport.play', null);
   });
 }
 
@@ -90,14 +88,15 @@ export function resumeAfterSharing(): void {
  * @returns null if the link is no longer needed
  */
 export function shareFrom(
+  session: RunSession,
   start: ShareStart,
   nowUs: number,
   masked: Shared['masked'],
   isWanted: () => boolean,
 ): Promise<Shared | null> {
-  return inTurn(async () => {
+  return sharingOf(session).inTurn(async () => {
     if (!isWanted()) return null;
-    const link = await askAtStart('run.link', start, nowUs, masked);
+    const link = await askAtStart(session, 'run.link', start, nowUs, masked);
     if (!link.ok) return { start, masked, link: '', error: link.error };
     const address = `${location.href.split('#')[0] ?? ''}#${link.value}`;
     return { start, masked, link: address, error: null };
@@ -106,23 +105,24 @@ export function shareFrom(
 
 /** Returns the JSON file of the run, which opens at the chosen time. */
 export function runFileFrom(
+  session: RunSession,
   start: ShareStart,
   nowUs: number,
   masked: Shared['masked'],
 ): Promise<Answer<string>> {
-  return inTurn(() => askAtStart('run.file', start, nowUs, masked));
+  return sharingOf(session).inTurn(() => askAtStart(session, 'run.file', start, nowUs, masked));
 }
 
 async function askAtStart(
+  session: RunSession,
   name: 'run.link' | 'run.file',
   start: ShareStart,
   nowUs: number,
   masked: Shared['masked'],
 ): Promise<Answer<string>> {
-  const run = openRun();
-  const atUs = startTimeOf(start, nowUs) ?? nowUs;
-  if (atUs !== nowUs) await askHost('transport.seek', { atUs });
-  const answer = await askHost(name, masked);
-  if (atUs !== nowUs && run === openRun()) await askHost('transport.seek', { atUs: nowUs });
+  const atUs = startTimeOf(session, start, nowUs) ?? nowUs;
+  if (atUs !== nowUs) await session.ask('transport.seek', { atUs });
+  const answer = await session.ask(name, masked);
+  if (atUs !== nowUs) await session.ask('transport.seek', { atUs: nowUs });
   return answer;
 }

@@ -15,6 +15,7 @@ import {
   type Shared,
   type ShareStart,
 } from './shareFrom.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** What every form of sharing a run receives. */
 export interface RunToShare {
@@ -42,6 +43,7 @@ interface RunSharing {
 
 /** Keeps the run paused, so that the link and the screen refer to the same moment. */
 export function useSharedRun(): RunSharing {
+  const session = useSession();
   const t = useT();
   const [shared, setShared] = useState<Shared | null>(null);
   const [start, setStart] = useState<ShareStart | null>(null);
@@ -53,24 +55,24 @@ export function useSharedRun(): RunSharing {
   const masked = passwords.state === 'placeholders' ? passwords.shared : null;
   const isDecided = masked !== null || passwords.state === 'none' || passwords.state === 'real';
   useEffect(() => {
-    void pauseForSharing().then(async (pausedAtUs) => {
-      setOpen((await readOpenRun())?.run ?? null);
+    void pauseForSharing(session).then(async (pausedAtUs) => {
+      setOpen((await readOpenRun(session))?.run ?? null);
       setNowUs(pausedAtUs);
-      setStart(startTimeOf('fault', pausedAtUs) === null ? 'now' : 'fault');
+      setStart(startTimeOf(session, 'fault', pausedAtUs) === null ? 'now' : 'fault');
     });
-    return resumeAfterSharing;
-  }, []);
+    return () => resumeAfterSharing(session);
+  }, [session]);
   useEffect(() => {
     if (start === null || !isDecided) return;
     let isStale = false;
     const isWanted = (): boolean => !isStale;
-    void shareFrom(start, nowUs, masked, isWanted).then(
+    void shareFrom(session, start, nowUs, masked, isWanted).then(
       (made) => made && isWanted() && setShared(made),
     );
     return () => {
       isStale = true;
     };
-  }, [start, nowUs, masked, isDecided]);
+  }, [session, start, nowUs, masked, isDecided]);
   if (shared?.masked !== masked || start === null || !isDecided) return { run: null, passwords };
   const title = typedTitle ?? (result ? titleOfResult(t, result) : '');
   const query = title.trim() === '' ? '' : `?title=${encodeURIComponent(title.trim())}`;

@@ -2,13 +2,14 @@ import type { ReactNode } from 'react';
 import { togglePlaying } from '../../../store/actions.ts';
 import { EMBEDDING } from '../../../store/embedding.ts';
 import { goToFault, isAtFault, setTestNoteOpen } from '../../../store/failedTest.ts';
-import { useRun } from '../../../store/run.ts';
 import { Action } from '../Action.ts';
 import { HeadlineRow } from '../HeadlineRow.tsx';
 import { useT } from '../../shared/language/useT.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** The headline of a failed test's replay at the strike, and whenever the servers have nothing to report. */
 export function FailedTestHeadline(): ReactNode {
+  const session = useSession();
   const t = useT();
   const isWaiting = useRun(isAtFault);
   return (
@@ -18,7 +19,12 @@ export function FailedTestHeadline(): ReactNode {
     >
       {/* An embedded run has its own button to start it. */}
       {isWaiting && EMBEDDING === null && (
-        <Action rank="main" look="strong" label={t('failedTest.play')} onSelect={togglePlaying} />
+        <Action
+          rank="main"
+          look="strong"
+          label={t('failedTest.play')}
+          onSelect={() => togglePlaying(session)}
+        />
       )}
       <FailedTestActions />
     </HeadlineRow>
@@ -32,17 +38,24 @@ export function FailedTestReminder(): ReactNode {
 }
 
 export function FailedTestActions(): ReactNode {
+  const session = useSession();
   const t = useT();
   const isWaiting = useRun(isAtFault);
   const isNoteOpen = useRun((run) => run.isTestNoteOpen);
   return (
     <>
-      {!isWaiting && <Action rank="extra" label={t('failedTest.goToFault')} onSelect={goToFault} />}
+      {!isWaiting && (
+        <Action
+          rank="extra"
+          label={t('failedTest.goToFault')}
+          onSelect={() => goToFault(session)}
+        />
+      )}
       {!isNoteOpen && (
         <Action
           rank="extra"
           label={t('failedTest.showNote')}
-          onSelect={() => setTestNoteOpen(true)}
+          onSelect={() => setTestNoteOpen(session, true)}
         />
       )}
     </>

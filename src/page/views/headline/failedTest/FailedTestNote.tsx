@@ -5,14 +5,16 @@ import { setTestNoteOpen } from '../../../store/failedTest.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { useIsPresenting } from '../../shared/runData/useIsPresenting.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './FailedTestNote.module.css';
 
 /** Quotes what a replay link says about its failed test. The link's sender can write anything. */
 export function FailedTestNote({ failure }: { readonly failure: TestFailure }): ReactNode {
+  const session = useSession();
   const t = useT();
   const isPresenting = useIsPresenting();
   const close = (): void => {
-    setTestNoteOpen(false);
+    setTestNoteOpen(session, false);
     document.getElementById('main')?.focus();
   };
   return (

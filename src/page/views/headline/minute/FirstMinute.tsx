@@ -1,11 +1,10 @@
-import { useStore } from 'zustand';
 import { useT } from '../../shared/language/useT.ts';
 import {
   TOPICS,
   type FirstMinuteMove,
 } from '../../../../content/lessons/firstMinute/FirstMinuteStep.ts';
 import { describeConsequence } from '../../../../text/sentences/diagnosis/effectWords.ts';
-import { isInSlowMotion, useRun } from '../../../store/run.ts';
+import { isInSlowMotion } from '../../../store/run.ts';
 import { leaveFirstMinute, makeMove } from '../../../store/you/firstMinute.ts';
 import { guidedStore } from '../../../store/you/guided.ts';
 import { youStore } from '../../../store/you/youBox.ts';
@@ -14,6 +13,13 @@ import { Action } from '../Action.ts';
 import { HeadlineRow } from '../HeadlineRow.tsx';
 import { useRepairButtons, type RepairsProps } from '../useRepairButtons.ts';
 import { describeMove, describeStep } from './stepWords.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import {
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../../store/session/context.ts';
 
 /** After a move, the worker needs a moment to report that the run is playing again. */
 const STILL_MS = 400;
@@ -24,12 +30,13 @@ const HEAL: RepairsProps = {
 
 /** The headline while the first minute runs. */
 export function FirstMinute() {
+  const session = useSession();
   const t = useT();
-  const lesson = useStore(guidedStore, (state) => state.lesson);
+  const lesson = useScopedStore(guidedStore, (state) => state.lesson);
   const text = useRun(({ summary }) =>
     lesson && summary ? describeStep(lesson.step, summary, t) : '',
   );
-  const isBusy = useStore(guidedStore, (state) => state.isBusy);
+  const isBusy = useScopedStore(guidedStore, (state) => state.isBusy);
   const isPlaying = useRun(({ transport }) => transport.playing);
   const isPaused = useLasts(!isPlaying && !isBusy, STILL_MS);
   if (lesson === null) return null;
@@ -39,7 +46,7 @@ export function FirstMinute() {
     parts: TOPICS.length,
   });
   return (
-    <HeadlineRow text={text} notes={<span>{part}</span>} onBack={leave}>
+    <HeadlineRow text={text} notes={<span>{part}</span>} onBack={() => leave(session)}>
       <MoveAction move={main} isMain isWaiting={main.kind === 'continue' && !isPaused} />
       {other && <MoveAction move={other} />}
     </HeadlineRow>
@@ -47,9 +54,9 @@ export function FirstMinute() {
 }
 
 /** The focused button disappears, so the headline takes the focus. */
-function leave(): void {
+function leave(session: RunSession): void {
   document.activeElement?.closest('section')?.focus();
-  leaveFirstMinute();
+  leaveFirstMinute(session);
 }
 
 interface MoveActionProps {
@@ -59,10 +66,14 @@ interface MoveActionProps {
 }
 
 function MoveAction({ move, isMain = false, isWaiting = false }: MoveActionProps) {
+  const workspace = useWorkspace();
   const t = useT();
-  const isBusy = useStore(guidedStore, (state) => state.isBusy);
+  const isBusy = useScopedStore(guidedStore, (state) => state.isBusy);
   const isSending = useRun(isInSlowMotion);
-  const hasDraft = useStore(youStore, ({ draft }) => move.kind === 'write' && draft.trim() !== '');
+  const hasDraft = useScopedStore(
+    youStore,
+    ({ draft }) => move.kind === 'write' && draft.trim() !== '',
+  );
   const label = useRun(({ summary }) => (summary ? describeMove(move, summary, t) : ''));
   const consequence = useConsequence(move);
   return (
@@ -71,7 +82,7 @@ function MoveAction({ move, isMain = false, isWaiting = false }: MoveActionProps
       look={isWaiting ? 'plain' : 'strong'}
       label={isWaiting ? t('minute.waiting') : hasDraft ? t('minute.move_draft') : label}
       consequence={isMain ? consequence : undefined}
-      onSelect={isWaiting || isBusy || isSending ? null : () => void makeMove(move)}
+      onSelect={isWaiting || isBusy || isSending ? null : () => void makeMove(workspace, move)}
     />
   );
 }

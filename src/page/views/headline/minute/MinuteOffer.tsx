@@ -1,11 +1,11 @@
-import { useStore } from 'zustand';
 import { useT } from '../../shared/language/useT.ts';
 import { EMBEDDING } from '../../../store/embedding.ts';
-import { useRun, type RunState } from '../../../store/run.ts';
+import type { RunState } from '../../../store/run.ts';
 import { guidedStore } from '../../../store/you/guided.ts';
 import { Action } from '../Action.ts';
 import { faultsApplied, upcomingFault, type PageHeadline } from '../useHeadline.ts';
 import { startLesson } from './startGuides.ts';
+import { useRun, useScopedStore, useSession } from '../../../store/session/context.ts';
 
 /** The runs of the three modes. Another setup may have passwords, a supervisor or a script. */
 const SCENARIOS: ReadonlySet<string | undefined> = new Set(['three', 'watched', 'plain']);
@@ -15,16 +15,21 @@ const SHARDS_MIN = 3;
 
 /** Offers the first minute before the first fault, and after a first failover that lost nothing. */
 export function MinuteOffer({ headline }: { readonly headline: PageHeadline }) {
+  const session = useSession();
   const t = useT();
-  const startedIn = useStore(guidedStore, (state) => state.startedIn);
+  const hasStarted = useScopedStore(guidedStore, (state) => state.hasStarted);
   const isPossible = useRun(canLoseWrite);
-  const isSpared = useRun((run) => run.generation !== startedIn && hasSurvivedKill(run));
+  const isSpared = useRun((run) => !hasStarted && hasSurvivedKill(run));
   const isNodeDown = headline.offers.some(({ action }) => action === 'restart');
   if (!isPossible) return null;
   if (headline.isUntouched)
     return (
       headline.offers[0]?.action === 'kill' && (
-        <Action rank="spare" label={t('headline.followWrite')} onSelect={startLesson} />
+        <Action
+          rank="spare"
+          label={t('headline.followWrite')}
+          onSelect={() => startLesson(session)}
+        />
       )
     );
   return (
@@ -35,7 +40,7 @@ export function MinuteOffer({ headline }: { readonly headline: PageHeadline }) {
         look="strong"
         label={t('headline.loseWrite')}
         consequence={t('headline.loseWriteDoes')}
-        onSelect={startLesson}
+        onSelect={() => startLesson(session)}
       />
     )
   );

@@ -2,7 +2,7 @@ import type { ActionChallenge } from '../../../../model/formats/lessons/Challeng
 import { useT } from '../../shared/language/useT.ts';
 import { FAULT_TYPES } from '../../../../model/protocol/faults/faults.table.ts';
 import { behaviourOf } from '../../../store/behaviourOf.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Challenge.module.css';
 
 /** Lists the commands that the challenge allows and that apply to its deployment. */

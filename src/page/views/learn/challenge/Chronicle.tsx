@@ -19,6 +19,8 @@ import { reasonsOf } from '../../shared/labels/serviceWords.ts';
 import styles from './Challenge.module.css';
 import { quoteCommandArgument } from '../../../../model/formats/faults/commandLine.ts';
 import { capitalized } from '../../../../text/sentences/manyRuns/describeSettings.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** A longer list keeps only the first occurrence of each sentence, such as a repeated full sync. */
 const REPEATS_FROM = 16;
@@ -30,12 +32,13 @@ interface ChronicleProps {
 
 /** Tells what happened in the learner's run, up to the time at which the goals were evaluated. */
 export function Chronicle({ solution, facts }: ChronicleProps) {
+  const session = useSession();
   const t = useT();
   const { acked, lost, atRisk } = outcomeOf(facts.summary);
   const lines = chronicleOf(facts, solution.inputs, solution.checkedAtUs).map((entry, at) => ({
     at,
     entry,
-    text: describeEntry(t, entry, facts),
+    text: describeEntry(session, t, entry, facts),
   }));
   const shown = lines.filter(
     ({ at, text }) =>
@@ -86,11 +89,16 @@ function notesOn(
   ];
 }
 
-function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): string {
+function describeEntry(
+  session: RunSession,
+  t: T,
+  entry: ChronicleEntry,
+  { summary }: RunFacts,
+): string {
   const nameOf = (node: number): string => summary.nodes[node]?.name ?? '?';
   const letterOf = shardNamer(summary);
   if ('isCheck' in entry) return t('challenge.checkedHere');
-  if ('event' in entry) return capitalized(eventText(entry.event, nameOf, letterOf, t));
+  if ('event' in entry) return capitalized(eventText(session, entry.event, nameOf, letterOf, t));
   if ('command' in entry) {
     const { node, argv } = entry.command;
     return t('challenge.sent', {

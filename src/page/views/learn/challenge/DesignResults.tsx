@@ -8,6 +8,7 @@ import { Button } from '../../../ui/Button.tsx';
 import styles from './Challenge.module.css';
 import { describeDesignResult } from './describeDesignResult.ts';
 import { Goals } from './Goals.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface DesignResultsProps {
   readonly challenge: TestedChallenge;
@@ -16,6 +17,7 @@ interface DesignResultsProps {
 
 /** Shows how a design did against each goal, and plays the worst run of each. */
 export function DesignResults({ challenge, many }: DesignResultsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const played = usePlayedGoal();
   const met = decidedGoals(many);
@@ -23,7 +25,7 @@ export function DesignResults({ challenge, many }: DesignResultsProps) {
     <p className={styles.measured}>
       {describeDesignResult(t, many, goal)}{' '}
       {(!met[goal] || met.every(Boolean)) && (
-        <Button onClick={() => void playWorstRun(many, goal)}>
+        <Button onClick={() => void playWorstRun(workspace, many, goal)}>
           {t(goal === played ? 'design.playAgain' : 'design.play')}
         </Button>
       )}

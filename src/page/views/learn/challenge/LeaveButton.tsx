@@ -9,6 +9,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import { BackButton } from '../../shared/controls/BackButton.tsx';
 import { useIsPresenting } from '../../shared/runData/useIsPresenting.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 import styles from './Challenge.module.css';
 
 /**
@@ -16,13 +17,15 @@ import styles from './Challenge.module.css';
  * hidden cause, it asks the learner first.
  */
 export function LeaveButton() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [isAsking, setAsking] = useState(false);
   const isPresenting = useIsPresenting();
   const onLeave = (): void => {
-    const { state } = lessonStore.getState();
+    const { state } = lessonStore.get(workspace);
     if (state !== null && wouldRevealDiagnosis(state.lesson)) setAsking(true);
-    else leaveLesson();
+    else leaveLesson(workspace);
   };
   const onOther = (): void => {
     setAsking(false);
@@ -42,8 +45,10 @@ export function LeaveButton() {
           <Button look="strong" data-autofocus onClick={() => setAsking(false)}>
             {t('challenge.stay')}
           </Button>
-          {canOpenStart() && <Button onClick={onOther}>{t('challenge.leaveForOther')}</Button>}
-          <Button onClick={leaveLesson}>{t('challenge.leaveAnyway')}</Button>
+          {canOpenStart(session) && (
+            <Button onClick={onOther}>{t('challenge.leaveForOther')}</Button>
+          )}
+          <Button onClick={() => leaveLesson(workspace)}>{t('challenge.leaveAnyway')}</Button>
         </div>
       </Modal>
     </>

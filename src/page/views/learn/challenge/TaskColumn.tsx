@@ -13,7 +13,6 @@ import {
   useAttempt,
 } from '../../../store/challenge/playChallenge.ts';
 import { isTestShown, useShownTest } from '../../../store/challenge/shownTest.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
@@ -25,6 +24,7 @@ import { TaskButtons } from './TaskButtons.tsx';
 import { useFolded } from './useFolded.ts';
 import { useShownCheck } from './useShownCheck.ts';
 import { Debrief, GoalResults, Verdict } from './Verdict.tsx';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 
 interface TaskProps<Kind = TestedChallenge> {
   readonly lesson: Lesson;
@@ -84,13 +84,14 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
 }
 
 function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
+  const workspace = useWorkspace();
   const t = useT();
   const isNarrow = useIsNarrow();
   const phase = useShownTest((test) => test.phase);
   const tested = useAttempt(({ checked }) =>
     checked?.verdict.ok ? checked.verdict.value.actions : null,
   );
-  const own = useRun(() => countUsed(lesson));
+  const own = useRun(() => countUsed(workspace, lesson));
   // The run of a test can have a goal's faults, which are not the learner's actions.
   const used = phase === 'none' ? own : (tested ?? own);
   return (
@@ -100,7 +101,7 @@ function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
         <div className={styles.more}>
           {' '}
           {phase === 'none' && used > 0 && (
-            <Button onClick={() => void undoAction()}>{t('challenge.undo')}</Button>
+            <Button onClick={() => void undoAction(workspace)}>{t('challenge.undo')}</Button>
           )}
           {phase !== 'playing' && used > 0 && <Restart />}
         </div>
@@ -111,8 +112,9 @@ function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
 }
 
 function Changes({ lesson, challenge }: TaskProps) {
+  const workspace = useWorkspace();
   const t = useT();
-  const used = useAttempt(() => countUsed(lesson));
+  const used = useAttempt(() => countUsed(workspace, lesson));
   return (
     <div className={styles.count}>
       <p>{t('challenge.changes', { used, target: challenge.par })}</p>
@@ -122,8 +124,9 @@ function Changes({ lesson, challenge }: TaskProps) {
 }
 
 function Restart() {
+  const workspace = useWorkspace();
   const t = useT();
-  return <Button onClick={() => void restartChallenge()}>{t('challenge.restart')}</Button>;
+  return <Button onClick={() => void restartChallenge(workspace)}>{t('challenge.restart')}</Button>;
 }
 
 /** The hints that the learner has requested. A new one is scrolled into view. */

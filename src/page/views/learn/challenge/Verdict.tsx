@@ -15,6 +15,7 @@ import { Chronicle } from './Chronicle.tsx';
 import { DesignResults } from './DesignResults.tsx';
 import { Goals } from './Goals.tsx';
 import { MissedGoal } from './MissedGoal.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface CheckedProps {
   readonly challenge: TestedChallenge;
@@ -64,6 +65,7 @@ export function Debrief({
   lesson,
   checked,
 }: Pick<CheckedProps, 'checked'> & { readonly lesson: Lesson }) {
+  const workspace = useWorkspace();
   const t = useT();
   const language = useLanguage();
   const { solution, verdict } = checked;
@@ -84,7 +86,9 @@ export function Debrief({
       )}
       <div className={styles.more}>
         {value.isSolved && 'inputs' in solution && (
-          <Button onClick={() => void replaySolution(solution)}>{t('challenge.replay')}</Button>
+          <Button onClick={() => void replaySolution(workspace, solution)}>
+            {t('challenge.replay')}
+          </Button>
         )}
         <HandInButton lesson={lesson} />
       </div>

@@ -8,46 +8,49 @@ import {
   undoAction,
 } from '../../../store/challenge/playChallenge.ts';
 import { returnFromTest, skipTest, testSolution } from '../../../store/challenge/playTest.ts';
-import { testStore } from '../../../store/challenge/shownTest.ts';
+import { shownTestStore } from '../../../store/challenge/shownTest.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { lessonStore } from '../../../store/lesson/lesson.ts';
-import { openNext, openPrevious } from '../../../store/lesson/playLesson.ts';
 import { listenForKeys } from '../../../ui/listenForKeys.ts';
-
-const KEYS: Readonly<Record<string, () => unknown>> = { PageDown: goOn, PageUp: goBack };
+import type { Workspace } from '../../../store/session/session.ts';
+import { openNext, openPrevious } from '../../../store/lesson/turnStep.ts';
 
 /** @returns a function that removes the listener */
-export function listenForClicker(): () => void {
-  return listenForKeys(findAction, '[role="menu"], [role="dialog"]');
+export function listenForClicker(workspace: Workspace): () => void {
+  return listenForKeys((event) => findAction(workspace, event), '[role="menu"], [role="dialog"]');
 }
 
 /** Outside a presentation, these keys scroll the log and the task, and must not cost a hint. */
-function findAction({ key }: KeyboardEvent): (() => unknown) | undefined {
+function findAction(workspace: Workspace, { key }: KeyboardEvent): (() => unknown) | undefined {
   const { isPresenting, dialog } = layoutStore.getState();
-  return isPresenting && dialog === null && !lessonStore.getState().isComing
-    ? KEYS[key]
-    : undefined;
+  if (!isPresenting || dialog !== null || lessonStore.get(workspace).isComing) return undefined;
+  if (key === 'PageDown') return () => goOn(workspace);
+  return key === 'PageUp' ? () => goBack(workspace) : undefined;
 }
 
 /** Does what the main button does, but shows the next hint while there is nothing new to test. */
-function goOn(): unknown {
-  const { state } = lessonStore.getState();
-  const { phase } = testStore.getState();
-  const { checked, hintsShown } = attemptStore.getState();
+function goOn(workspace: Workspace): unknown {
+  const { state } = lessonStore.get(workspace);
+  const { phase } = shownTestStore.get(workspace);
+  const { checked, hintsShown } = attemptStore.get(workspace);
   if (state?.lesson.challenge === undefined) return undefined;
   const { hints = [] } = state.lesson.challenge;
-  if (phase === 'playing') return skipTest();
-  if (isSolved(checked)) return openNext(state);
-  if (phase === 'ended') return returnFromTest();
-  const isUntested = countUsed(state.lesson) > 0 && checked === null;
-  return isUntested || hintsShown >= hints.length ? testSolution() : showNextHint();
+  if (phase === 'playing') return skipTest(workspace);
+  if (isSolved(checked)) return openNext(workspace, state);
+  if (phase === 'ended') return returnFromTest(workspace);
+  const isUntested = countUsed(workspace, state.lesson) > 0 && checked === null;
+  return isUntested || hintsShown >= hints.length
+    ? testSolution(workspace)
+    : showNextHint(workspace);
 }
 
-function goBack(): unknown {
-  const { state } = lessonStore.getState();
-  const { phase } = testStore.getState();
-  if (phase === 'playing') return skipTest();
-  if (attemptStore.getState().showsTestRun) return showDesign();
-  if (phase === 'ended') return returnFromTest();
-  return state !== null && countUsed(state.lesson) === 0 ? openPrevious(state) : undoAction();
+function goBack(workspace: Workspace): unknown {
+  const { state } = lessonStore.get(workspace);
+  const { phase } = shownTestStore.get(workspace);
+  if (phase === 'playing') return skipTest(workspace);
+  if (attemptStore.get(workspace).showsTestRun) return showDesign(workspace);
+  if (phase === 'ended') return returnFromTest(workspace);
+  return state !== null && countUsed(workspace, state.lesson) === 0
+    ? openPrevious(workspace, state)
+    : undoAction(workspace);
 }

@@ -8,6 +8,7 @@ import { useT } from '../../shared/language/useT.ts';
 import { describeChoices } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { chooseDesign } from '../../../store/challenge/playChallenge.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Design.module.css';
 
 interface DecisionsProps {
@@ -17,6 +18,7 @@ interface DecisionsProps {
 
 /** The settings of a design, each with all of its options in view. */
 export function Decisions({ challenge: { decisions }, design }: DecisionsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   if (decisions.length === 0) return null;
   return (
@@ -27,7 +29,7 @@ export function Decisions({ challenge: { decisions }, design }: DecisionsProps) 
           decision={decision}
           chosen={design.options[at] ?? 0}
           onChoose={(option) =>
-            void chooseDesign({ ...design, options: design.options.with(at, option) })
+            void chooseDesign(workspace, { ...design, options: design.options.with(at, option) })
           }
         />
       ))}

@@ -14,6 +14,7 @@ import { describeInputError } from '../../shared/labels/describeInputError.ts';
 import { readBoard, type Board, type BoardNode } from './readBoard.ts';
 import styles from './SiteBoard.module.css';
 import { useMoves, type BoardMoves } from './useMoves.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface SiteBoardProps {
   readonly lesson: Lesson;
@@ -23,6 +24,7 @@ interface SiteBoardProps {
 
 /** The sites of a design as bands, between which the learner moves the nodes. */
 export function SiteBoard({ lesson, challenge, design }: SiteBoardProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const isTouched = useMedia('(pointer: coarse)');
   const { sites = 1 } = lesson.world;
@@ -31,7 +33,7 @@ export function SiteBoard({ lesson, challenge, design }: SiteBoardProps) {
     [lesson, challenge, design],
   );
   const moves = useMoves(sites, (name, site) => {
-    void chooseDesign(withMove(lesson, challenge, design, [name, site]));
+    void chooseDesign(workspace, withMove(lesson, challenge, design, [name, site]));
   });
   if (!board.ok) return <p className={styles.board}>{describeInputError(board.error)}</p>;
   const { last } = moves;
@@ -118,6 +120,7 @@ interface NodeTileProps {
 }
 
 function NodeTile({ node, moves, isMovable, isMoved }: NodeTileProps) {
+  const session = useSession();
   const t = useT();
   const tile = useRef<HTMLButtonElement>(null);
   const { name, site } = node;
@@ -131,7 +134,7 @@ function NodeTile({ node, moves, isMovable, isMoved }: NodeTileProps) {
       : t(`design.${node.role}`);
   const offset = drag?.name === name ? drag.offset : null;
   const style: CSSProperties = {
-    ...hueOfShard(node.shard),
+    ...hueOfShard(session, node.shard),
     ...(offset && { translate: `${offset.x}px ${offset.y}px` }),
   };
   const Icon = isMovable ? GripVertical : Lock;

@@ -3,10 +3,12 @@ import { useT } from '../../shared/language/useT.ts';
 import { showDesign } from '../../../store/challenge/playChallenge.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Design.module.css';
 
 /** Says which goal's worst run the picture shows, and leads back to the design. */
 export function TestRunBar({ goal }: { readonly goal: LocalizedText }) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   return (
@@ -14,7 +16,7 @@ export function TestRunBar({ goal }: { readonly goal: LocalizedText }) {
       <p>
         {t('design.worstRun')} <b>{localize(goal)}</b>
       </p>
-      <Button onClick={() => void showDesign()}>{t('design.back')}</Button>
+      <Button onClick={() => void showDesign(workspace)}>{t('design.back')}</Button>
     </div>
   );
 }

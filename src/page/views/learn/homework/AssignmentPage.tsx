@@ -31,6 +31,7 @@ import { usePausedRun } from '../../shared/runData/usePausedRun.ts';
 import styles from './Homework.module.css';
 import { LanguageButton } from './LanguageButton.tsx';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** The student's view of an assignment: its exercises, the next one, and the result. */
 export function AssignmentPage() {
@@ -74,6 +75,7 @@ function OpenPage({ assignment }: { readonly assignment: Assignment }) {
 }
 
 function Progress({ assignment }: { readonly assignment: Assignment }) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const name = useStudentName();
@@ -86,7 +88,7 @@ function Progress({ assignment }: { readonly assignment: Assignment }) {
   const open = async ({ lesson, at, seed }: AssignedExercise): Promise<void> => {
     workOnAssignment(assignment);
     setOpening(true);
-    const isShown = await playLesson(lesson, at, seed);
+    const isShown = await playLesson(workspace, lesson, at, seed);
     setOpening(false);
     if (isShown && layoutStore.getState().dialog === 'assignment') openDialog(null);
   };

@@ -28,6 +28,7 @@ import styles from './Homework.module.css';
 import { Remarks } from './Remarks.tsx';
 import { StudentTable } from './StudentTable.tsx';
 import { WrongAnswers } from './WrongAnswers.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 const FAKES = ['rehearse', 'helper', 'copy', 'edit'] as const;
 
@@ -131,11 +132,12 @@ function Export({ table }: { readonly table: ClassTable }) {
 
 /** A paste is added at once. The button is for phone keyboards, which insert text without pasting. */
 function AddResults() {
+  const workspace = useWorkspace();
   const t = useT();
   const [typed, setTyped] = useState('');
   const add = (text: string): void => {
     setTyped('');
-    void dropFiles([new File([text], 'pasted.txt')]);
+    void dropFiles(workspace, [new File([text], 'pasted.txt')]);
   };
   const onPaste = (event: ClipboardEvent): void => {
     const text = event.clipboardData.getData('text/plain');
@@ -160,7 +162,7 @@ function AddResults() {
             {t('homework.add')}
           </Button>
         )}
-        <Button onClick={() => chooseFiles('', (files) => void dropFiles(files))}>
+        <Button onClick={() => chooseFiles('', (files) => void dropFiles(workspace, files))}>
           {t('homework.chooseFiles')}
         </Button>
       </div>

@@ -9,9 +9,12 @@ import { MarkLabel } from '../marks/MarkLabel.tsx';
 import { verdictOf } from './classWords.ts';
 import styles from './Homework.module.css';
 import { countHints } from '../../../../model/formats/lessons/Challenge.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** Shows a row for each student and a column for each exercise. A cell opens the student's run. */
 export function StudentTable({ table: { columns, rows } }: { readonly table: ClassTable }) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const solvedBy = (name: string): number =>
@@ -36,7 +39,7 @@ export function StudentTable({ table: { columns, rows } }: { readonly table: Cla
             <tr key={row.name}>
               <th scope="row">{bidiIsolate(row.name)}</th>
               {columns.map((column) => (
-                <td key={column.name}>{contentOf(row, column.name, t)}</td>
+                <td key={column.name}>{contentOf(workspace, row, column.name, t)}</td>
               ))}
             </tr>
           ))}
@@ -46,7 +49,7 @@ export function StudentTable({ table: { columns, rows } }: { readonly table: Cla
   );
 }
 
-function contentOf({ cells, remarks }: StudentRow, exercise: string, t: T) {
+function contentOf(workspace: Workspace, { cells, remarks }: StudentRow, exercise: string, t: T) {
   const cell = cells.get(exercise);
   if (cell === undefined) return <small>{t('homework.notStarted')}</small>;
   const status =
@@ -74,7 +77,11 @@ function contentOf({ cells, remarks }: StudentRow, exercise: string, t: T) {
   );
   if (cell.replay === null) return content;
   return (
-    <button type="button" title={t('homework.openRun')} onClick={() => void openWork(cell)}>
+    <button
+      type="button"
+      title={t('homework.openRun')}
+      onClick={() => void openWork(workspace, cell)}
+    >
       {content}
     </button>
   );

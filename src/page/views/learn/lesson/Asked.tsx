@@ -21,6 +21,7 @@ import styles from './LessonBar.module.css';
 import { Reached, Task } from './Task.tsx';
 import { PredictionResult } from './PredictionResult.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * The area below a lesson step's text. It shows a prediction question, the available actions, or
@@ -50,6 +51,7 @@ interface QuestionProps {
 }
 
 function Question({ prediction, state }: QuestionProps) {
+  const workspace = useWorkspace();
   const isVote = useLayout(({ isPresenting }) => isShowOfHands(state, isPresenting));
   const localize = useLocalized();
   return (
@@ -58,7 +60,7 @@ function Question({ prediction, state }: QuestionProps) {
       {prediction.options.map(({ text }, option) => (
         // oxlint-disable-next-line react/no-array-index-key -- two options may have the same text
         <Fragment key={option}>
-          <Button className={styles.option} onClick={() => void chooseOption(option)}>
+          <Button className={styles.option} onClick={() => void chooseOption(workspace, option)}>
             {localize(text)}
           </Button>
           {isVote && <HandCount state={state} option={option} label={localize(text)} />}
@@ -69,6 +71,7 @@ function Question({ prediction, state }: QuestionProps) {
 }
 
 function Choice({ actions }: { readonly actions: readonly LessonAction[] }) {
+  const workspace = useWorkspace();
   const localize = useLocalized();
   return (
     <div className={styles.asked}>
@@ -76,7 +79,7 @@ function Choice({ actions }: { readonly actions: readonly LessonAction[] }) {
         <Button
           key={action.text.en}
           className={styles.option}
-          onClick={() => void performLessonAction(action)}
+          onClick={() => void performLessonAction(workspace, action)}
         >
           {localize(action.text)}
         </Button>

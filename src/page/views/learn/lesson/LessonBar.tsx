@@ -10,7 +10,7 @@ import {
 } from '../../../../content/lessons/LessonState.ts';
 import { runNumberAt } from '../../../../content/lessons/stepNumbers.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
-import { goBack, goToStep } from '../../../store/lesson/playLesson.ts';
+import { goToStep } from '../../../store/lesson/playLesson.ts';
 import { useIsWorking } from '../../../store/lesson/working.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { Asked } from './Asked.tsx';
@@ -24,8 +24,9 @@ import { Sentence } from './Sentence.tsx';
 import { Feedback } from './PredictionResult.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { commonServer } from '../../../store/nodeServers.ts';
-import { useRun } from '../../../store/run.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../../../model/protocol/servers/serverNames.ts';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
+import { goBack } from '../../../store/lesson/turnStep.ts';
 
 interface LessonBarProps {
   /** The page's top row. */
@@ -39,11 +40,12 @@ interface LessonBarProps {
  * learner is asked to do, and one button that always continues.
  */
 export function LessonBar({ head, headline }: LessonBarProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const state = useLesson((lesson) => lesson.state);
   const isAside = useLesson((lesson) => lesson.own === 'aside');
   const isBusy = useIsWorking();
-  useEffect(() => listenForClicker(), []);
+  useEffect(() => listenForClicker(workspace), [workspace]);
   if (state === null) return <Coming head={head} />;
   return (
     <section
@@ -95,6 +97,7 @@ function Coming({ head }: Pick<LessonBarProps, 'head'>) {
 
 /** The part of the top row that a lesson adds: its title, its steps and the playback speed. */
 export function LessonControls() {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const state = useLesson((open) => open.state);
@@ -132,7 +135,7 @@ export function LessonControls() {
           label={t('lesson.back')}
           keys="PgUp"
           icon={<ChevronLeft size={16} />}
-          onClick={() => void goBack()}
+          onClick={() => void goBack(workspace)}
         />
       )}
       <Ruler />
@@ -151,6 +154,7 @@ export function LessonControls() {
 const DOTS_MAX = 10;
 
 function Steps({ state }: { readonly state: LessonState }) {
+  const workspace = useWorkspace();
   const t = useT();
   const { lesson, at } = state;
   const of = lesson.steps.length;
@@ -170,7 +174,7 @@ function Steps({ state }: { readonly state: LessonState }) {
             aria-current={place === at ? 'step' : undefined}
             data-past={place < at || undefined}
             disabled={place > at}
-            onClick={() => void goToStep(place)}
+            onClick={() => void goToStep(workspace, place)}
           />
         </li>
       ))}

@@ -5,13 +5,14 @@ import { useViolation } from '../../../store/application/violations.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
 import { useWithheld } from '../../../store/lesson/useWithheld.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './LessonProgram.module.css';
 
 /** The text of the running application, with the line that caused the selected violation. */
 export function LessonProgram() {
+  const session = useSession();
   const t = useT();
-  const source = useRun(() => presentWorkload()?.application?.source);
+  const source = useRun(() => presentWorkload(session)?.application?.source);
   const error = useRun(({ summary }) => summary?.application?.error);
   const excerpt = useLesson(({ state }) => state?.lesson.steps[state.at]?.excerpt);
   const { violation } = useViolation();

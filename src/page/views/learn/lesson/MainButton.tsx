@@ -10,7 +10,7 @@ import {
 import { canAskAgain, hasPuzzle } from '../../../../content/lessons/secondRound.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
-import { askMissed, goOn, goToStep, openNext } from '../../../store/lesson/playLesson.ts';
+import { askMissed, goToStep } from '../../../store/lesson/playLesson.ts';
 import { isMotionReduced } from '../../../store/settings.ts';
 import { isReplaying, useSlowMotion } from '../../../store/time/slowMotion.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -19,6 +19,8 @@ import { useNextExercise } from '../handIn/useNextExercise.ts';
 import styles from './LessonBar.module.css';
 import { useIsSimulating } from './useIsSimulating.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
+import { goOn, openNext } from '../../../store/lesson/turnStep.ts';
 
 /** The lesson's primary button, which performs the next action of the current step. */
 export function MainButton({ state }: { readonly state: LessonState }) {
@@ -44,6 +46,7 @@ interface OnwardsProps {
 }
 
 function Onwards({ state, isWorking }: OnwardsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const isTouched = useLesson(({ own }) => own !== null);
@@ -69,7 +72,7 @@ function Onwards({ state, isWorking }: OnwardsProps) {
       look={isQuiet || isWorking ? 'plain' : 'strong'}
       aria-busy={isWorking || undefined}
       className={styles.button}
-      onClick={() => void goOn()}
+      onClick={() => void goOn(workspace)}
     >
       {isWorking ? t('lesson.working') : word}
       <Kbd keys="PgDn" />
@@ -78,9 +81,10 @@ function Onwards({ state, isWorking }: OnwardsProps) {
 }
 
 function ToLesson({ at }: { readonly at: number }) {
+  const workspace = useWorkspace();
   const t = useT();
   return (
-    <Button look="strong" className={styles.button} onClick={() => void goToStep(at)}>
+    <Button look="strong" className={styles.button} onClick={() => void goToStep(workspace, at)}>
       {t('lesson.toLesson')}
       <Kbd keys="PgDn" />
     </Button>
@@ -92,6 +96,7 @@ function ToLesson({ at }: { readonly at: number }) {
  * button comes first if the learner has not reached the goal.
  */
 function AtTheEnd({ state }: { readonly state: LessonState }) {
+  const workspace = useWorkspace();
   const t = useT();
   const { lesson } = state;
   const isFailed = hasFailed(state);
@@ -102,7 +107,9 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
       <Button
         look={isFailed ? 'strong' : 'plain'}
         className={styles.button}
-        onClick={() => void (canAsk ? askMissed() : goToStep(retryStepOf(lesson)))}
+        onClick={() =>
+          void (canAsk ? askMissed(workspace) : goToStep(workspace, retryStepOf(lesson)))
+        }
       >
         {t(canAsk ? 'lesson.askAgain' : hasPuzzle(lesson) ? 'lesson.again' : 'lesson.restart')}
         {isFailed && <Kbd keys="PgDn" />}
@@ -112,7 +119,7 @@ function AtTheEnd({ state }: { readonly state: LessonState }) {
           look={isFailed ? 'plain' : 'strong'}
           className={styles.button}
           title={next.title}
-          onClick={() => void openNext(state)}
+          onClick={() => void openNext(workspace, state)}
         >
           {next.label}
           {!isFailed && <Kbd keys="PgDn" />}

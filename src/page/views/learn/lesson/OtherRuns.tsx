@@ -11,6 +11,7 @@ import { useLesson } from '../../../store/lesson/lesson.ts';
 import { useOtherRuns } from '../../../store/lesson/otherRuns.ts';
 import { repeatStep } from '../../../store/lesson/playLesson.ts';
 import { formatMetric, useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './OtherRuns.module.css';
 
 /**
@@ -18,6 +19,7 @@ import styles from './OtherRuns.module.css';
  * result as the original run. Clicking a dot plays that run.
  */
 export function OtherRuns() {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const state = useLesson((lesson) => lesson.state);
@@ -51,7 +53,7 @@ export function OtherRuns() {
               aria-label={name}
               aria-current={seed === state.facts.setup.seed || undefined}
               data-came={run && (correctIn(run) === typical ? 'alike' : 'otherwise')}
-              onClick={() => canRepeat(state) && void repeatStep(seed)}
+              onClick={() => canRepeat(state) && void repeatStep(workspace, seed)}
             />
           );
         })}

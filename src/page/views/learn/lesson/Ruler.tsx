@@ -1,8 +1,8 @@
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import { isReplaying, useSlowMotion } from '../../../store/time/slowMotion.ts';
 import styles from './Ruler.module.css';
 import { useIsSimulating } from './useIsSimulating.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Says whether the run is paused, or plays slower or faster than real time. */
 export function Ruler() {

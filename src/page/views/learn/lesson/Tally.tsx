@@ -4,11 +4,13 @@ import { goToStep } from '../../../store/lesson/playLesson.ts';
 import { claimsOf, useVerdicts } from './tallyVerdicts.ts';
 import styles from './Tally.module.css';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * In a lesson that tests many statements, shows which of them have turned out true or false so far.
  */
 export function Tally() {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const state = useLesson((lesson) => lesson.state);
@@ -30,7 +32,7 @@ export function Tally() {
               data-verdict={verdict}
               aria-current={place === state.at ? 'step' : undefined}
               disabled={place >= state.at}
-              onClick={() => void goToStep(place)}
+              onClick={() => void goToStep(workspace, place)}
             >
               <span aria-hidden>
                 {verdict === undefined ? '·' : verdict === 'true' ? '✓' : '✗'}

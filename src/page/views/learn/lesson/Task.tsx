@@ -8,20 +8,22 @@ import type { LocalizedText } from '../../../../model/protocol/LocalizedText.ts'
 import { useConsole } from '../../../store/console/consoleLog.ts';
 import { typeAt } from '../../../store/console/submitConsoleLine.ts';
 import { layoutStore } from '../../../store/layout.ts';
-import { goBack, goOn } from '../../../store/lesson/playLesson.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { commandAfterType } from './commandAfterType.ts';
 import { whyNotDone } from './whyNotDone.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
+import { goBack, goOn } from '../../../store/lesson/turnStep.ts';
 import styles from './LessonBar.module.css';
 
 /**
  * Handles the keys of a presentation remote (Page Up and Page Down), so that it keeps working while
  * the command field has the focus.
  */
-function onClickerKey(event: KeyboardEvent<HTMLElement>): void {
+function onClickerKey(workspace: Workspace, event: KeyboardEvent<HTMLElement>): void {
   if (event.key === 'Escape') event.currentTarget.blur();
-  if (event.key === 'PageDown') void goOn();
-  if (event.key === 'PageUp') void goBack();
+  if (event.key === 'PageDown') void goOn(workspace);
+  if (event.key === 'PageUp') void goBack(workspace);
 }
 
 /**
@@ -35,6 +37,8 @@ export function Task({
   readonly state: LessonState;
   readonly goal: LocalizedText;
 }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const [line, setLine] = useState('');
@@ -56,7 +60,7 @@ export function Task({
         setIntended(command);
         setTried(command === null && line.trim() !== '' ? line : null);
         setLine('');
-        if (command === null) void typeAt(node, line);
+        if (command === null) void typeAt(session, node, line);
       }}
     >
       <span className={styles.goal}>
@@ -76,7 +80,7 @@ export function Task({
           spellCheck={false}
           enterKeyHint="send"
           onChange={(event) => setLine(event.target.value)}
-          onKeyDown={onClickerKey}
+          onKeyDown={(event) => onClickerKey(workspace, event)}
         />
       </label>
       <output className={styles.answer}>

@@ -14,6 +14,7 @@ import { openQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './TimeoutSlider.module.css';
 import { useTimeoutCosts } from './useTimeoutCosts.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * The outage duration, in seconds, at which the outage bar is full. It is slightly longer than the
@@ -37,6 +38,8 @@ export function TimeoutSlider() {
 }
 
 function Slider({ first }: { readonly first: RunSetup }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [setup] = useState(first);
   const [place, setPlace] = useState(TIMEOUTS_MS.length - 1);
@@ -75,8 +78,11 @@ function Slider({ first }: { readonly first: RunSetup }) {
       />
       <p className={styles.basis}>
         {error ? t('notices.problem', { text: error.text }) : t('lesson.medianOf', { runs })}
-        {canOpenStart() && (
-          <Button look="quiet" onClick={() => openQuestion(timeoutQuestion(setup, COMPARED_MS))}>
+        {canOpenStart(session) && (
+          <Button
+            look="quiet"
+            onClick={() => openQuestion(workspace, timeoutQuestion(setup, COMPARED_MS))}
+          >
             {t('runs.title')}…
           </Button>
         )}

@@ -1,12 +1,13 @@
 /**
  * Tracks which of a lesson's statements turned out true or false, for as long as the page is open.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { correctOptionOf, type LessonState } from '../../../../content/lessons/LessonState.ts';
 import { predictionBefore } from '../../../../content/lessons/predictions.ts';
-import { lessonStore } from '../../../store/lesson/lesson.ts';
+import { lessonStore, type OpenLesson } from '../../../store/lesson/lesson.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { createWorkspaceStore } from '../../../store/session/scoped.ts';
+import { useScopedStore } from '../../../store/session/context.ts';
 
 type Verdict = 'true' | 'false';
 /** Whether each statement was true, by the index of the step that presents it. */
@@ -43,24 +44,19 @@ export function withVerdict(known: Verdicts, state: LessonState): Verdicts {
   return { ...known, [place]: isTrue ? 'true' : 'false' };
 }
 
-const verdictStore = createStore<{ readonly name: string; readonly verdicts: Verdicts }>()(() => ({
-  name: '',
-  verdicts: {},
-}));
+const verdictStore = createWorkspaceStore(() => ({ name: '', verdicts: {} as Verdicts }), tally);
 
-function note(state: LessonState | null): void {
-  if (state === null) return;
-  const { name, verdicts } = verdictStore.getState();
-  const known = name === state.lesson.name ? verdicts : {};
-  const now = withVerdict(known, state);
-  if (now !== verdicts) verdictStore.setState({ name: state.lesson.name, verdicts: now });
+function tally(workspace: Workspace): void {
+  const note = ({ state }: OpenLesson): void => {
+    if (state === null) return;
+    const { name, verdicts } = verdictStore.get(workspace);
+    const now = withVerdict(name === state.lesson.name ? verdicts : {}, state);
+    if (now !== verdicts) verdictStore.set(workspace, { name: state.lesson.name, verdicts: now });
+  };
+  note(lessonStore.get(workspace));
+  lessonStore.subscribe(workspace, note);
 }
 
-// Process the current lesson state once, because the first step may have been shown before this
-// module loaded.
-note(lessonStore.getState().state);
-lessonStore.subscribe(({ state }) => note(state));
-
 export function useVerdicts(): Verdicts {
-  return useStore(verdictStore, ({ verdicts }) => verdicts);
+  return useScopedStore(verdictStore, ({ verdicts }) => verdicts);
 }

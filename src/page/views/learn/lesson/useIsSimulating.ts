@@ -1,7 +1,7 @@
 import { useLesson } from '../../../store/lesson/lesson.ts';
 import { useIsWorking } from '../../../store/lesson/working.ts';
-import { useRun } from '../../../store/run.ts';
 import { useLasts } from '../../../ui/useLasts.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** A shorter wait ends before a label could be read. */
 const NOTICEABLE_MS = 300;

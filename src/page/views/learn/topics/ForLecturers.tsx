@@ -16,11 +16,13 @@ import styles from './LearnPage.module.css';
 import { presentSequence } from './openExercise.ts';
 import { Section } from './Sections.tsx';
 import { YourLessons } from './YourLessons.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 const PLAN_NAMES = Object.keys(CLASS_PLANS) as (keyof typeof CLASS_PLANS)[];
 
 /** *Read the chapter* and *Teach this*. */
 export function TopicButtons({ topic }: { readonly topic: Topic }) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const chapter = `${GUIDE_FOLDERS[useLanguage()]}/${topic.name}.html`;
@@ -33,7 +35,7 @@ export function TopicButtons({ topic }: { readonly topic: Topic }) {
         {t('topics.chapter')}
       </a>
       <DropMenu look="plain" trigger={t('topics.teach')} hasChevron>
-        <DropItem leadsTo="main" onSelect={() => void presentSequence(names)}>
+        <DropItem leadsTo="main" onSelect={() => void presentSequence(workspace, names)}>
           {t('topics.demo', { minutes: estimateDemoMinutes(demo) })}
           {demo.map((lesson) => (
             <span key={lesson.name} className={styles.part}>
@@ -50,6 +52,7 @@ export function TopicButtons({ topic }: { readonly topic: Topic }) {
 }
 
 export function ForLecturers() {
+  const workspace = useWorkspace();
   const t = useT();
   const manual = MANUAL_FOLDERS[useLanguage()];
   return (
@@ -62,13 +65,13 @@ export function ForLecturers() {
       </Section>
       <Section title={t('topics.classes')} note={t('topics.classesNote')}>
         {PLAN_NAMES.map((plan) => (
-          <Button key={plan} onClick={() => void presentSequence(CLASS_PLANS[plan])}>
+          <Button key={plan} onClick={() => void presentSequence(workspace, CLASS_PLANS[plan])}>
             {t(`topics.plan_${plan}`)}
           </Button>
         ))}
       </Section>
       <Section title={t('topics.material')}>
-        <Button onClick={chooseRunFile}>{t('topics.openLesson')}</Button>
+        <Button onClick={() => chooseRunFile(workspace)}>{t('topics.openLesson')}</Button>
         <a href={`${manual}/teaching.html`} target="_blank">
           {t('topics.plans')}
         </a>

@@ -9,7 +9,6 @@ import { layoutStore, openDialog, useLayout } from '../../../store/layout.ts';
 import { openLearn, readLearnPage } from '../../../store/learn.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { lessonProgress } from '../../../store/lesson/lessonsDone.ts';
-import { runStore } from '../../../store/run.ts';
 import { useWorkRevision } from '../../../store/work/workStatus.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Sheet } from '../../../ui/Sheet.tsx';
@@ -21,6 +20,8 @@ import { ForLecturers, TopicButtons } from './ForLecturers.tsx';
 import styles from './LearnPage.module.css';
 import { findNextExercise, openExercise } from './openExercise.ts';
 import { CourseSections, GuideSection } from './Sections.tsx';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface LearnPageProps {
   /** Returns the scenarios, with their titles in the current language. */
@@ -42,6 +43,7 @@ const close = (): void => openDialog(null);
 
 /** The list of topics, and the items of the selected one. */
 export function LearnPage({ listRuns, children }: LearnPageProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const isNarrow = useIsNarrow();
@@ -52,7 +54,7 @@ export function LearnPage({ listRuns, children }: LearnPageProps) {
   const pages = usePages(runs);
   const page = pages.find(({ name }) => name === wanted) ?? pages[0];
   useWorkRevision();
-  useEffect(closeWhenRunOpens, []);
+  useEffect(() => closeWhenRunOpens(workspace), [workspace]);
   if (page === undefined) return null;
   const { name, title, course, topic } = page;
   return (
@@ -111,9 +113,9 @@ function usePages(runs: readonly BuiltInRun[]): readonly Page[] {
 }
 
 /** A run can also be opened from outside the page, for example by dropping a file. */
-function closeWhenRunOpens(): () => void {
-  return runStore.subscribe(({ generation }, previous) => {
-    if (generation !== previous.generation && layoutStore.getState().dialog === 'learn') close();
+function closeWhenRunOpens(workspace: Workspace): () => void {
+  return workspace.onOpen(() => {
+    if (layoutStore.getState().dialog === 'learn') close();
   });
 }
 
@@ -178,6 +180,7 @@ function PageSelect({ pages, current }: NavigationProps) {
 }
 
 function Continue() {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const progress = lessonProgress();
@@ -186,7 +189,7 @@ function Continue() {
   return (
     <div className={styles.next}>
       {next !== undefined && (
-        <Button look="strong" onClick={() => void openExercise(next)}>
+        <Button look="strong" onClick={() => void openExercise(workspace, next)}>
           {t(isNew ? 'topics.begin' : 'topics.goOn', { title: localize(next.title) })}
         </Button>
       )}

@@ -16,6 +16,7 @@ import styles from './LearnPage.module.css';
 import { openExercise } from './openExercise.ts';
 import { sketchOf, sketchOfRun, type Sketch } from './sketchOf.ts';
 import { SketchThumbnail } from './SketchThumbnail.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface SectionProps {
   readonly title: string;
@@ -60,6 +61,7 @@ export function CourseSections({ lessons, runs }: CourseSectionsProps) {
 }
 
 function ExerciseCard({ lesson }: { readonly lesson: Lesson }) {
+  const workspace = useWorkspace();
   const t = useT();
   const title = useLocalized()(lesson.title);
   const level = lesson.challenge?.level;
@@ -68,7 +70,7 @@ function ExerciseCard({ lesson }: { readonly lesson: Lesson }) {
     <Card
       title={level === undefined || level === 'lab' ? title : t('topics.challenge', { title })}
       sketch={sketchOf(lesson)}
-      onOpen={() => openExercise(lesson)}
+      onOpen={() => openExercise(workspace, lesson)}
     >
       {level !== undefined && level !== 'lab' && `${t(`challenge.level_${level}`)} · `}
       {mark ? <MarkLabel mark={mark} /> : t('topics.minutes', { minutes: estimateMinutes(lesson) })}
@@ -77,6 +79,7 @@ function ExerciseCard({ lesson }: { readonly lesson: Lesson }) {
 }
 
 function ScenarioCard({ run }: { readonly run: BuiltInRun }) {
+  const workspace = useWorkspace();
   const localize = useLocalized();
   const { title, about, preview, open } = run;
   return (
@@ -84,7 +87,7 @@ function ScenarioCard({ run }: { readonly run: BuiltInRun }) {
       title={title}
       tip={about && localize(about)}
       sketch={sketchOfRun(run)}
-      onOpen={() => leaveFor(open).then(() => layoutStore.setState({ fromLearn: run }))}
+      onOpen={() => leaveFor(workspace, open).then(() => layoutStore.setState({ fromLearn: run }))}
     >
       {preview && <Outcome outcome={preview.outcome} errors={preview.errors} />}
     </Card>

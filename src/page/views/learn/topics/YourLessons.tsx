@@ -21,6 +21,8 @@ import { leaveFor } from '../../dialogs/savedRuns/leaveFor.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { Section } from './Sections.tsx';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './YourLessons.module.css';
 
 interface DeletedDraft extends LessonDraft {
@@ -29,6 +31,7 @@ interface DeletedDraft extends LessonDraft {
 
 /** The drafts of the lesson editor, and the ways to start one. */
 export function YourLessons() {
+  const workspace = useWorkspace();
   const t = useT();
   const [deleted, setDeleted] = useState<readonly DeletedDraft[]>([]);
   const isInChallenge = useLesson(challengeOf) !== undefined;
@@ -36,8 +39,8 @@ export function YourLessons() {
   useWorkRevision();
   const onDelete = (draft: DeletedDraft): void => {
     // The editor would store the draft again at its next edit.
-    if (editedLessonStore.getState().link.includes(draft.id))
-      editedLessonStore.setState({ lesson: null });
+    if (editedLessonStore.get(workspace).link.includes(draft.id))
+      editedLessonStore.set(workspace, { lesson: null });
     deleteDraft(draft);
     setDeleted([...deleted, draft]);
   };
@@ -46,11 +49,11 @@ export function YourLessons() {
       <Section title={t('lessonEditor.yours')} note={t('lessonEditor.yoursNote')}>
         <Button
           whyNot={isInChallenge ? t('lessonEditor.notInChallenge') : null}
-          onClick={() => loadEditor((editor) => editor.makeLesson())}
+          onClick={() => loadEditor((editor) => editor.makeLesson(workspace))}
         >
           {t('lessonEditor.make')}
         </Button>
-        <Button onClick={chooseLessonFile}>{t('lessonEditor.editFile')}</Button>
+        <Button onClick={() => chooseLessonFile(workspace)}>{t('lessonEditor.editFile')}</Button>
       </Section>
       <ul className={styles.drafts}>
         {listDrafts().map((draft) => (
@@ -76,12 +79,12 @@ export function YourLessons() {
   );
 }
 
-function chooseLessonFile(): void {
+function chooseLessonFile(workspace: Workspace): void {
   chooseFiles('.json,application/json', ([file]) => {
     if (file === undefined) return;
     if (file.size > LESSON_BYTES_MAX)
       return notifyTooLarge('fileLessonTooLarge', file.name, file.size, LESSON_BYTES_MAX);
-    loadEditor(async (editor) => editor.editLessonText(await readJsonFile(file)));
+    loadEditor(async (editor) => editor.editLessonText(workspace, await readJsonFile(file)));
   });
 }
 
@@ -91,15 +94,16 @@ interface DraftRowProps {
 }
 
 function DraftRow({ draft, onDelete }: DraftRowProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const read = useMemo(() => readLesson(draft.text), [draft.text]);
   const lesson = typeof read === 'string' ? null : read;
   const title = lesson ? localize(lesson.title) : t('lessonEditor.draftUnreadable');
   const present = async (): Promise<boolean> => {
-    editedLessonStore.setState({ lesson: null });
+    editedLessonStore.set(workspace, { lesson: null });
     setPresenting(true);
-    return lesson !== null && playLesson(lesson);
+    return lesson !== null && playLesson(workspace, lesson);
   };
   return (
     <li aria-label={title}>
@@ -109,8 +113,10 @@ function DraftRow({ draft, onDelete }: DraftRowProps) {
       </span>
       {lesson && (
         <>
-          <Button onClick={() => void leaveFor(present)}>{t('lessonEditor.present')}</Button>
-          <Button onClick={() => loadEditor((editor) => editor.editDraft(draft))}>
+          <Button onClick={() => void leaveFor(workspace, present)}>
+            {t('lessonEditor.present')}
+          </Button>
+          <Button onClick={() => loadEditor((editor) => editor.editDraft(workspace, draft))}>
             {t('lessonEditor.edit')}
           </Button>
         </>

@@ -6,6 +6,7 @@ import { lessonProgress, type LessonProgress } from '../../../store/lesson/lesso
 import { openAddress } from '../../../store/lesson/openAddress.ts';
 import { playLesson } from '../../../store/lesson/playLesson.ts';
 import { leaveFor } from '../../dialogs/savedRuns/leaveFor.ts';
+import type { Workspace } from '../../../store/session/session.ts';
 
 /** Returns the exercise in progress, or else the first unfinished one on the path. */
 export function findNextExercise({ done, begun }: LessonProgress): Lesson | undefined {
@@ -16,20 +17,25 @@ export function findNextExercise({ done, begun }: LessonProgress): Lesson | unde
 }
 
 /** Opens an exercise at the step where it was left, or else at its start. */
-export function openExercise({ name }: Lesson): Promise<void> {
+export function openExercise(workspace: Workspace, { name }: Lesson): Promise<void> {
   const { begun } = lessonProgress();
   const step = begun?.name === name ? begun.step : 0;
-  return leaveFor(() => openAddress({ name, step, seed: LESSON_SEED, language: null }));
+  return leaveFor(workspace, () =>
+    openAddress(workspace, { name, step, seed: LESSON_SEED, language: null }),
+  );
 }
 
 /** Presents exercises one after another, and then returns to Learn. */
-export async function presentSequence(names: readonly string[]): Promise<void> {
+export async function presentSequence(
+  workspace: Workspace,
+  names: readonly string[],
+): Promise<void> {
   const sequence = exercisesNamed(names);
   const [first] = sequence;
   if (first === undefined) return;
-  await leaveFor(() => {
-    lessonStore.setState({ sequence });
+  await leaveFor(workspace, () => {
+    lessonStore.set(workspace, { sequence });
     setPresenting(true);
-    return playLesson(first);
+    return playLesson(workspace, first);
   });
 }

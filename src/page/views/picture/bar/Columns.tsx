@@ -7,6 +7,7 @@ import { longestOf } from '../cards/Phrase.ts';
 import { useFit } from '../cards/useFit.ts';
 import type { ColumnsModel } from './readColumns.ts';
 import type { BarSegment } from './segments.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './SlotBar.module.css';
 
 interface ColumnsProps {
@@ -17,6 +18,7 @@ interface ColumnsProps {
 
 /** The columns of a shard are one path, so that a new sample changes few attributes. */
 export function Columns({ columns, segments, width }: ColumnsProps): ReactNode {
+  const session = useSession();
   const { metric, shares, label, hotspot } = columns;
   const { t, measure } = useFit();
   if (label === null) return null;
@@ -30,7 +32,7 @@ export function Columns({ columns, segments, width }: ColumnsProps): ReactNode {
     <div className={styles.columns} data-metric={metric} data-testid={`slot-${metric}`}>
       <svg viewBox={`0 0 ${SLOT_COUNT} 1`} preserveAspectRatio="none" aria-hidden>
         {Array.from(paths, ([shard, path]) => (
-          <path key={shard} d={path} style={hueOfShard(shard)} />
+          <path key={shard} d={path} style={hueOfShard(session, shard)} />
         ))}
       </svg>
       <span className="visually-hidden">{`${longestOf(t, label)} `}</span>

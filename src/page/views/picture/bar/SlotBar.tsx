@@ -17,6 +17,7 @@ import {
 } from './segments.ts';
 import styles from './SlotBar.module.css';
 import { TypedSlot } from './TypedSlot.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 const SlotDrag = lazyComponent(() => import('../build/SlotDrag.tsx').then((part) => part.SlotDrag));
 const SlotPopover = onDemandComponent(() =>
@@ -38,6 +39,7 @@ interface SlotBarProps {
 
 /** The slots' owners as segments, below the columns of their keys. */
 export function SlotBar({ bar, names, width, canAct, pin = null }: SlotBarProps): ReactNode {
+  const session = useSession();
   const canDrag = useOffersOperations() && canAct;
   const { t } = useFit();
   const button = useRef<HTMLButtonElement>(null);
@@ -80,7 +82,7 @@ export function SlotBar({ bar, names, width, canAct, pin = null }: SlotBarProps)
         <i
           key={range.last}
           className={styles.moving}
-          style={{ ...extentStyle(range), ...hueOfShard(range.shard) }}
+          style={{ ...extentStyle(range), ...hueOfShard(session, range.shard) }}
           data-testid="moving-slots"
         />
       ))}
@@ -104,6 +106,7 @@ interface SegmentsProps {
 }
 
 function Segments({ segments, width, pin }: SegmentsProps): ReactNode {
+  const session = useSession();
   const fit = useFit();
   const { t } = fit;
   const fitted = segments.map((segment) => ({ segment, ...fitSegment(fit, segment, width, pin) }));
@@ -113,7 +116,7 @@ function Segments({ segments, width, pin }: SegmentsProps): ReactNode {
         <div
           key={segment.first}
           className={styles.segment}
-          style={{ ...extentStyle(segment), ...hueOfShard(segment.shard), ...padding }}
+          style={{ ...extentStyle(segment), ...hueOfShard(session, segment.shard), ...padding }}
           data-state={segment.isMerged ? 'merged' : segment.state}
           data-thin={(extentOf(segment).width * width) / 100 < THIN_WIDTH || undefined}
           title={

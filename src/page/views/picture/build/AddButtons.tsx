@@ -5,11 +5,12 @@ import { useNameOf } from '../../../store/nodeNames.ts';
 import { notify } from '../../../store/notices.ts';
 import { listMasters } from '../../../store/operationChoices.ts';
 import { addReplica, addSentinel, addShard } from '../../../store/operations.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { DropHead, DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import styles from './AddButtons.module.css';
 import { useDeployment } from './useDeployment.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** The menu lists this many masters, and also the selected one. */
 const LISTED_MAX = 12;
@@ -61,6 +62,7 @@ export function AddButtons({ kind }: AddButtonsProps) {
 
 /** A cluster grows by a shard, and any other deployment by a Sentinel. */
 function useMainAddition(canAdd: boolean): Addition {
+  const session = useSession();
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const name = isCluster ? 'addShard' : 'addSentinel';
@@ -69,7 +71,7 @@ function useMainAddition(canAdd: boolean): Addition {
     text: t(isCluster ? 'build.shard' : 'build.sentinel'),
     hint: t(`build.${name}Hint`),
     canAdd,
-    add: isCluster ? addShard : addSentinel,
+    add: isCluster ? () => addShard(session) : () => addSentinel(session),
   };
 }
 
@@ -104,6 +106,7 @@ interface MastersProps {
 }
 
 function ReplicaButton({ masters }: MastersProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const text = t('build.replica');
@@ -116,10 +119,13 @@ function ReplicaButton({ masters }: MastersProps) {
   const [master = -1] = masters;
   const canAdd = master >= 0;
   const label = canAdd ? t('build.addReplicaOf', { name: nameOf(master) }) : t('build.addReplica');
-  return <AddButton {...{ label, text, canAdd }} hint={label} add={() => addReplica(master)} />;
+  return (
+    <AddButton {...{ label, text, canAdd }} hint={label} add={() => addReplica(session, master)} />
+  );
 }
 
 function ReplicaItems({ masters }: MastersProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const selected = useSelection(({ node }) => node);
@@ -127,7 +133,7 @@ function ReplicaItems({ masters }: MastersProps) {
   return (
     <>
       {listed.map((master) => (
-        <DropItem key={master} onSelect={() => void addReplica(master)}>
+        <DropItem key={master} onSelect={() => void addReplica(session, master)}>
           {t('build.addReplicaOf', { name: nameOf(master) })}
         </DropItem>
       ))}

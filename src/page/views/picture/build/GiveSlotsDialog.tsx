@@ -4,7 +4,6 @@ import { lowestSlots, parseSlotRange, slotsWithin } from '../../../charts/slots/
 import { useT } from '../../shared/language/useT.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { isNumberIn } from '../../../ui/isNumberIn.ts';
@@ -13,11 +12,13 @@ import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
 import styles from './GiveSlotsDialog.module.css';
 import { describeMove, moveSlots } from './moveSlots.ts';
 import { countSlots } from '../../../../model/base/slotIntervals.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const SUGGESTED_SLOTS = 1_000;
 
 /** Moves a number or a range of slots to the selected master. */
 export function GiveSlotsDialog() {
+  const session = useSession();
   const t = useT();
   const isOpen = useLayout((layout) => layout.dialog === 'giveSlots');
   const master = useSelection(({ node }) => node);
@@ -25,7 +26,7 @@ export function GiveSlotsDialog() {
     <Modal
       open={isOpen}
       onClose={() => openDialog(null)}
-      title={t('build.giveSlots', { name: nameOf(master ?? -1) })}
+      title={t('build.giveSlots', { name: nameOf(session, master ?? -1) })}
       closeLabel={t('app.close')}
       width={440}
     >
@@ -35,6 +36,7 @@ export function GiveSlotsDialog() {
 }
 
 function Form({ master }: { readonly master: number }) {
+  const session = useSession();
   const t = useT();
   const nodes = useRun(({ summary }) => summary?.nodes) ?? [];
   const ranges = useRun(({ summary }) => summary?.slots?.ranges) ?? [];
@@ -57,7 +59,7 @@ function Form({ master }: { readonly master: number }) {
       onSubmit={(event) => {
         event.preventDefault();
         if (whyNot !== null) return;
-        moveSlots(slots, master);
+        moveSlots(session, slots, master);
         openDialog(null);
       }}
     >
@@ -84,7 +86,7 @@ function Form({ master }: { readonly master: number }) {
       )}
       <output>{whyNot}</output>
       <Button type="submit" look="strong" whyNot={whyNot}>
-        {describeMove(t, slots, master)}
+        {describeMove(session, t, slots, master)}
       </Button>
     </form>
   );

@@ -13,41 +13,45 @@ import {
   removeCommand,
 } from './nodeOperations.ts';
 import { useDeployment } from './useDeployment.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The operations in the menu of the selected node. */
 export function OperationItems({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const now = useDeployment();
   const canAdd = useOffersAdding();
   if (now === null) return null;
-  const name = nameOf(node);
+  const name = nameOf(session, node);
   const sources = listSources(now, node);
   return (
     <>
-      <Item command={promoteCommand(t, now, node)} />
-      {canAdd && listMasters(now).includes(node) && <Item command={addReplicaCommand(t, node)} />}
+      <Item command={promoteCommand(session, t, now, node)} />
+      {canAdd && listMasters(now).includes(node) && (
+        <Item command={addReplicaCommand(session, t, node)} />
+      )}
       {sources.length > 0 && (
         <PointSub title={t('build.replicateFrom')}>
           <PointHead>{t('build.replacesData', { name })}</PointHead>
           {sources.map((source) => (
             <PointItem
               key={source}
-              onSelect={() => void startOperation({ kind: 'replicate', node, source })}
+              onSelect={() => void startOperation(session, { kind: 'replicate', node, source })}
             >
-              {nameOf(source)}
+              {nameOf(session, source)}
             </PointItem>
           ))}
         </PointSub>
       )}
       {canReceiveSlots(now, node) && (
         <PointSub title={t('build.giveSlots', { name })}>
-          <PointItem onSelect={() => void startOperation({ kind: 'rebalance' })}>
+          <PointItem onSelect={() => void startOperation(session, { kind: 'rebalance' })}>
             {t('build.equalShare')}
           </PointItem>
           <PointItem onSelect={() => openDialog('giveSlots')}>{t('build.someSlots')}</PointItem>
         </PointSub>
       )}
-      <Item command={removeCommand(t, now, node)} />
+      <Item command={removeCommand(session, t, now, node)} />
       <PointRule />
     </>
   );

@@ -6,15 +6,17 @@ import { describeMove } from './moveSlots.ts';
 import styles from './SlotDrag.module.css';
 import { watchSlotDrag, type SlotDragState } from './watchSlotDrag.ts';
 import { formatSlots } from '../../../../model/base/slotIntervals.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Lets the user drag slots from its parent, the slot bar. The keyboard uses `GiveSlotsDialog`. */
 export function SlotDrag() {
+  const session = useSession();
   const layer = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<SlotDragState | null>(null);
   useEffect(() => {
     const bar = layer.current?.parentElement;
-    return bar ? watchSlotDrag(bar, setState) : undefined;
-  }, []);
+    return bar ? watchSlotDrag(session, bar, setState) : undefined;
+  }, [session]);
   return (
     <div ref={layer} data-slot-drag={state === null ? 'idle' : 'active'}>
       {state && <Marks {...state} />}
@@ -23,6 +25,7 @@ export function SlotDrag() {
 }
 
 function Marks({ slots, at, targets, master }: SlotDragState) {
+  const session = useSession();
   const t = useT();
   const { left, width } = extentOf(slots);
   // The label shifts with the pointer's position, so that it stays inside the window.
@@ -41,7 +44,7 @@ function Marks({ slots, at, targets, master }: SlotDragState) {
         <p style={{ left: at.x, top: at.y, translate }}>
           {master === undefined
             ? t('build.dragHint', { slots: formatSlots(slots) })
-            : describeMove(t, [slots], master)}
+            : describeMove(session, t, [slots], master)}
         </p>
       </Portal>
     </>

@@ -2,7 +2,7 @@
 import { formatList, type T } from '../../../../text/i18n/translate.ts';
 import { behaviourOf } from '../../../store/behaviourOf.ts';
 import { openDialog } from '../../../store/layout.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
+import { nameOf, namesOf } from '../../../store/nodeNames.ts';
 import { offersAdding, offersOperations } from '../../../store/offersOperations.ts';
 import {
   findPromotion,
@@ -20,40 +20,54 @@ import {
 } from '../../../store/operations.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import type { CommandRow } from '../../../ui/CommandBox.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** The palette shows a longer list of similar commands only while the user searches. */
 const LISTED_MAX = 12;
 
-export function promoteCommand(t: T, now: RunningDeployment, node: number): CommandRow | null {
+export function promoteCommand(
+  session: RunSession,
+  t: T,
+  now: RunningDeployment,
+  node: number,
+): CommandRow | null {
   const promotion = findPromotion(now, node);
   if (promotion === null) return null;
   const key = promotion.canLoseWrites ? 'build.promoteNamedRisky' : 'build.promoteNamed';
   return {
-    name: t(key, { name: nameOf(node) }),
-    run: () => void startOperation(promotion.operation),
+    name: t(key, { name: nameOf(session, node) }),
+    run: () => void startOperation(session, promotion.operation),
   };
 }
 
-export function removeCommand(t: T, now: RunningDeployment, node: number): CommandRow | null {
+export function removeCommand(
+  session: RunSession,
+  t: T,
+  now: RunningDeployment,
+  node: number,
+): CommandRow | null {
   const removal = findRemoval(now, node);
   if (removal === null) return null;
   const { nodes, whyNot } = removal;
   const operation = { kind: 'remove', nodes } as const;
-  if (!behaviourOf().accepts({ type: 'operation.start', operation })) return null;
+  if (!behaviourOf(session.state.setup).accepts({ type: 'operation.start', operation }))
+    return null;
   return {
     name:
       nodes.length > 1
-        ? t('build.removeShard', { names: formatList(t, nodes.map(nameOf)) })
-        : t('build.remove', { name: nameOf(node) }),
+        ? t('build.removeShard', {
+            names: formatList(t, nodes.map(namesOf(session))),
+          })
+        : t('build.remove', { name: nameOf(session, node) }),
     whyNot: whyNot && t(`build.whyNot_${whyNot}`),
-    run: () => void startOperation(operation),
+    run: () => void startOperation(session, operation),
   };
 }
 
-export function addReplicaCommand(t: T, master: number): CommandRow {
+export function addReplicaCommand(session: RunSession, t: T, master: number): CommandRow {
   return {
-    name: t('build.addReplicaOf', { name: nameOf(master) }),
-    run: () => void addReplica(master),
+    name: t('build.addReplicaOf', { name: nameOf(session, master) }),
+    run: () => void addReplica(session, master),
   };
 }
 
@@ -63,10 +77,10 @@ export function canReceiveSlots(now: RunningDeployment, node: number): boolean {
 }
 
 /** The palette's commands: the additions, a rebalance, and the operations on the selected node. */
-export function operationCommands(t: T): readonly CommandRow[] {
-  const now = deploymentNow();
-  if (now === null || !offersOperations()) return [];
-  const { node, group } = selectionStore.getState();
+export function operationCommands(session: RunSession, t: T): readonly CommandRow[] {
+  const now = deploymentNow(session);
+  if (now === null || !offersOperations(session.workspace)) return [];
+  const { node, group } = selectionStore.get(session);
   const masters = listMasters(now);
   const isCluster = now.summary.slots !== undefined;
   const isOneOfMany = masters.length > LISTED_MAX;
@@ -74,33 +88,38 @@ export function operationCommands(t: T): readonly CommandRow[] {
     {
       name: t(isCluster ? 'build.addShard' : 'build.addSentinel'),
       whyNot: masters.length > 0 ? null : t('notices.whyNot_noMaster'),
-      run: () => void (isCluster ? addShard() : addSentinel()),
+      run: () => void (isCluster ? addShard(session) : addSentinel(session)),
     },
-    ...masters.map((master) => ({ ...addReplicaCommand(t, master), isOneOfMany })),
+    ...masters.map((master) => ({ ...addReplicaCommand(session, t, master), isOneOfMany })),
   ];
   const rebalance = {
     name: t('build.rebalance'),
-    run: () => void startOperation({ kind: 'rebalance' }),
+    run: () => void startOperation(session, { kind: 'rebalance' }),
   };
   return [
-    ...(offersAdding() ? additions : []),
+    ...(offersAdding(session) ? additions : []),
     ...(isCluster && masters.length > 1 ? [rebalance] : []),
-    ...(node !== null && group.length === 1 ? selectedCommands(t, now, node) : []),
+    ...(node !== null && group.length === 1 ? selectedCommands(session, t, now, node) : []),
   ];
 }
 
-function selectedCommands(t: T, now: RunningDeployment, node: number): readonly CommandRow[] {
-  const name = nameOf(node);
+function selectedCommands(
+  session: RunSession,
+  t: T,
+  now: RunningDeployment,
+  node: number,
+): readonly CommandRow[] {
+  const name = nameOf(session, node);
   const sources = listSources(now, node);
   const give = { name: `${t('build.giveSlots', { name })}…`, run: () => openDialog('giveSlots') };
   return [
-    promoteCommand(t, now, node),
+    promoteCommand(session, t, now, node),
     ...sources.map((source) => ({
-      name: t('build.replicateNamed', { name, source: nameOf(source) }),
+      name: t('build.replicateNamed', { name, source: nameOf(session, source) }),
       isOneOfMany: sources.length > LISTED_MAX,
-      run: () => void startOperation({ kind: 'replicate', node, source }),
+      run: () => void startOperation(session, { kind: 'replicate', node, source }),
     })),
     canReceiveSlots(now, node) ? give : null,
-    removeCommand(t, now, node),
+    removeCommand(session, t, now, node),
   ].filter((command) => command !== null);
 }

@@ -7,8 +7,8 @@ import type { OwnedSlotRange } from '../../../../model/protocol/SlotOwnership.ts
 import { layoutStore } from '../../../store/layout.ts';
 import { listMasters } from '../../../store/operationChoices.ts';
 import { deploymentNow } from '../../../store/operations.ts';
-import { runStore } from '../../../store/run.ts';
 import { moveSlots } from './moveSlots.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** A press this close to the start of a range takes the whole range. */
 const REACH_PX = 16;
@@ -25,14 +25,15 @@ export interface SlotDragState {
 
 /** @returns a function that removes the listeners */
 export function watchSlotDrag(
+  session: RunSession,
   bar: HTMLElement,
   show: (state: SlotDragState | null) => void,
 ): () => void {
   let held: OwnedSlotRange | null = null;
   const read = ({ clientX: x, clientY: y }: PointerEvent): SlotDragState | null => {
-    const slots = held ?? slotsAt(bar, x);
+    const slots = held ?? slotsAt(session, bar, x);
     const at = { x, y };
-    const targets = held === null ? [] : findTargets(bar, held);
+    const targets = held === null ? [] : findTargets(session, bar, held);
     const master = targets.find(({ box }) => touches(at, at, box))?.node;
     return slots && { slots, at, targets, master };
   };
@@ -41,7 +42,7 @@ export function watchSlotDrag(
     show(null);
   };
   const onDown = (event: PointerEvent): void => {
-    held = event.button === 0 ? slotsAt(bar, event.clientX) : null;
+    held = event.button === 0 ? slotsAt(session, bar, event.clientX) : null;
     if (held === null) return;
     // The picture must neither draw a selection loop nor open its menu after a long press.
     event.stopPropagation();
@@ -52,7 +53,7 @@ export function watchSlotDrag(
     show(held !== null || event.buttons === 0 ? read(event) : null);
   const onUp = (event: PointerEvent): void => {
     const state = read(event);
-    if (state?.master !== undefined) moveSlots([state.slots], state.master);
+    if (state?.master !== undefined) moveSlots(session, [state.slots], state.master);
     cancel();
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -72,24 +73,28 @@ export function watchSlotDrag(
   return () => listening.abort();
 }
 
-function slotsAt(bar: HTMLElement, x: number): OwnedSlotRange | null {
+function slotsAt(session: RunSession, bar: HTMLElement, x: number): OwnedSlotRange | null {
   if (layoutStore.getState().isDrawingPartition) return null;
   const { left, width } = bar.getBoundingClientRect();
   const slotsPerPx = SLOT_COUNT / width;
-  const ranges = runStore.getState().summary?.slots?.ranges ?? [];
+  const ranges = session.state.summary?.slots?.ranges ?? [];
   const slots = slotsFrom(ranges, Math.floor((x - left) * slotsPerPx), REACH_PX * slotsPerPx);
-  const masters = mastersNow();
+  const masters = mastersNow(session);
   return slots !== null && masters.length > 1 && masters.includes(slots.owner) ? slots : null;
 }
 
-function mastersNow(): readonly number[] {
-  const now = deploymentNow();
+function mastersNow(session: RunSession): readonly number[] {
+  const now = deploymentNow(session);
   return now === null ? [] : listMasters(now);
 }
 
 /** A target is a master's card, or its node in the large view. */
-function findTargets(bar: HTMLElement, { owner }: OwnedSlotRange): SlotDragState['targets'] {
-  const masters = mastersNow();
+function findTargets(
+  session: RunSession,
+  bar: HTMLElement,
+  { owner }: OwnedSlotRange,
+): SlotDragState['targets'] {
+  const masters = mastersNow(session);
   const picture = bar.closest('[data-form]');
   const parts = picture?.querySelectorAll<HTMLElement>(
     '[data-card], :not([data-card]) > [data-node]',

@@ -14,6 +14,7 @@ import { useFit } from './useFit.ts';
 import { joins, routeOf } from './chooseLinks.ts';
 import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
 import { hueOfShard } from '../../shared/chart/hueOf.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 const HEAD_SIZE = 0.65;
 /** A candidate has a ring of this width, which would hide a vote's arrowhead. */
@@ -118,6 +119,7 @@ interface ArrowProps {
 }
 
 function Arrow({ link, cross, isRejected, isChosen, isHighlighted, title }: ArrowProps) {
+  const session = useSession();
   const { from, to, kind, state, route, share, syncShare } = link;
   const hasHead = kind === 'peer' ? state !== 'up' : !HEADLESS.includes(kind) && state !== 'broken';
   const path = pathOf(route);
@@ -126,7 +128,7 @@ function Arrow({ link, cross, isRejected, isChosen, isHighlighted, title }: Arro
     <g
       data-kind={kind}
       style={{
-        ...hueOfShard(link.shard ?? -1),
+        ...hueOfShard(session, link.shard ?? -1),
         ...(extra > 0 && { strokeWidth: LEAST_WIDTH + extra }),
       }}
       data-rejected={isRejected || undefined}
@@ -140,7 +142,7 @@ function Arrow({ link, cross, isRejected, isChosen, isHighlighted, title }: Arro
           className={styles.target}
           d={path}
           data-chosen={isChosen || undefined}
-          onClick={() => selectLink([from, to])}
+          onClick={() => selectLink(session, [from, to])}
         >
           <title>{title}</title>
         </path>

@@ -7,6 +7,7 @@ import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import { say } from './Phrase.ts';
 import { PROMOTE } from './readBar.ts';
 import { useFit } from './useFit.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface BarProps<Kind = SlotsBar | MasterBar> {
   readonly bar: Kind;
@@ -35,6 +36,7 @@ export function Bar({ bar, children, ...rest }: BarProps) {
 }
 
 function Master({ bar: { verdict, successor }, names, width, canAct }: BarProps<MasterBar>) {
+  const session = useSession();
   const promote = say('cards.promote', 'strong', { name: names[successor], command: PROMOTE });
   const isOffered = offers(useAllows(), PROMOTE) && canAct && successor >= 0;
   const texts = useFit().all(isOffered ? [promote, verdict] : [verdict], width - 2, 1);
@@ -42,7 +44,7 @@ function Master({ bar: { verdict, successor }, names, width, canAct }: BarProps<
     <p className={styles.master}>
       <span data-tone={verdict.tone}>{texts.at(-1)} </span>
       {isOffered && (
-        <button type="button" onClick={() => void typeAt(successor, PROMOTE)}>
+        <button type="button" onClick={() => void typeAt(session, successor, PROMOTE)}>
           {texts[0]}
         </button>
       )}

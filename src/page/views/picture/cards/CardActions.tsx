@@ -10,7 +10,6 @@ import { decideFault } from '../../../store/faultActions.ts';
 import { useOffersOperations } from '../../../store/offersOperations.ts';
 import { findPromotion, type PromotionChoice } from '../../../store/operationChoices.ts';
 import { startOperation } from '../../../store/operations.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import { faultContext, runFault } from '../../../store/runFault.ts';
 import { useCanReplace, usePointedButton } from '../../../ui/usePointedButton.ts';
 import { useDeployment } from '../build/useDeployment.ts';
@@ -18,6 +17,8 @@ import { describeEffect } from '../../shared/labels/describeEffect.ts';
 import type { Card } from './CardsModel.ts';
 import styles from './CardActions.module.css';
 import { useFit } from './useFit.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** A narrow card leaves the last ones to its menu, so those that end a fault come before them. */
 const ACTIONS = [
@@ -47,6 +48,7 @@ interface CardActionsProps {
 
 /** A card's buttons: the actions that apply to its node and fit at its top edge, and its menu. */
 export function CardActions({ card, place }: CardActionsProps) {
+  const session = useSession();
   const { t, measure } = useFit();
   const width = Math.max(place.width - MENU_WIDTH, WIDTH_MIN);
   useAllows();
@@ -55,8 +57,9 @@ export function CardActions({ card, place }: CardActionsProps) {
   useRun(({ summary }) => summary?.faults);
   useRun(({ summary }) => summary?.nodeFaults);
   const toolbar = useRef<HTMLDivElement>(null);
-  const offered = actionsFor(card, promotion !== null);
-  const wordsOf = (action: Action): ActionWords => describeAction(t, action, card, promotion);
+  const offered = actionsFor(session, card, promotion !== null);
+  const wordsOf = (action: Action): ActionWords =>
+    describeAction(session, t, action, card, promotion);
   const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
   const widthOf = (some: readonly Action[]): number =>
     some.reduce((sum, one) => sum + measure(wordsOf(one).text) + BUTTON_PADDING, 0);
@@ -83,8 +86,8 @@ export function CardActions({ card, place }: CardActionsProps) {
             if (detail > 1 || !offered.includes(action)) return;
             // The button may disappear with its action, so the keyboard returns to the card.
             if (detail === 0) currentTarget.closest('li')?.querySelector('button')?.focus();
-            if (action !== 'promote') void runFault(action, [card.node]);
-            else if (promotion !== null) void startOperation(promotion.operation);
+            if (action !== 'promote') void runFault(session, action, [card.node]);
+            else if (promotion !== null) void startOperation(session, promotion.operation);
           }}
         >
           {wordsOf(action).text}
@@ -105,6 +108,7 @@ export function CardActions({ card, place }: CardActionsProps) {
 type ActionWords = Readonly<Record<'text' | 'label' | 'hint', string>>;
 
 function describeAction(
+  session: RunSession,
   t: T,
   action: Action,
   { name, node }: Card,
@@ -119,7 +123,7 @@ function describeAction(
   return {
     text,
     label: t('cards.action', { action: text, name }),
-    hint: describeEffect(t, action, [node]),
+    hint: describeEffect(session, t, action, [node]),
   };
 }
 
@@ -138,9 +142,13 @@ function openMenu({ currentTarget }: MouseEvent): void {
   currentTarget.dispatchEvent(new PointerEvent('contextmenu', options));
 }
 
-function actionsFor({ node, look }: Card, canPromote: boolean): readonly Action[] {
-  const context = faultContext([node]);
-  const { summary } = runStore.getState();
+function actionsFor(
+  session: RunSession,
+  { node, look }: Card,
+  canPromote: boolean,
+): readonly Action[] {
+  const context = faultContext(session, [node]);
+  const { summary } = session.state;
   const isIsolated =
     summary &&
     presentNodes(summary.nodes).every(

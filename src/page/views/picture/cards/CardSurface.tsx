@@ -11,7 +11,6 @@ import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import { NodeCards } from './NodeCards.tsx';
 import styles from './Picture.module.css';
-import type { PictureSource } from './PictureSource.ts';
 import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
 import { Clients, type ClientsProps } from './Clients.tsx';
@@ -24,6 +23,7 @@ import { placeNotes } from './placeNotes.ts';
 import { SlotMap, type BarToggle } from './SlotMap.tsx';
 import { YouBox } from '../you/YouBox.tsx';
 import { placePiles } from './marks/placePiles.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const Bands = lazyComponent(() => import('./Bands.tsx').then((part) => part.Bands));
 const Gaps = lazyComponent(() => import('./Gaps.tsx').then((part) => part.Gaps));
@@ -34,7 +34,6 @@ const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Link
 const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
 export interface SurfaceProps {
-  readonly source: PictureSource;
   readonly model: CardsModel;
   readonly arranged: Arranged;
   /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
@@ -46,10 +45,11 @@ export interface SurfaceProps {
 
 /** The cards at their places, with the lanes behind them and the links between them. */
 export function CardSurface(props: SurfaceProps) {
-  const { source, model, arranged, isAside = false, Console, barToggle } = props;
+  const session = useSession();
+  const { model, arranged, isAside = false, Console, barToggle } = props;
   const t = useT();
   const { layout, hasPlaceBands } = arranged;
-  const { isInteractive } = source;
+  const { isInteractive } = useWorkspace();
   const isMain = isInteractive && !isAside;
   const allows = useAllows();
   const motion = useMotion(layout);
@@ -69,7 +69,7 @@ export function CardSurface(props: SurfaceProps) {
       }}
       data-moving={motion.isMoving || undefined}
       data-drawing={isDrawing || undefined}
-      onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(event)) : undefined}
+      onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(session, event)) : undefined}
       {...(isMain && handlers)}
     >
       <Bands
@@ -100,7 +100,7 @@ export function CardSurface(props: SurfaceProps) {
       <ClientCards {...{ layout, model, Console, barToggle }} canOpen={isMain} />
       {model.load && <AroundCards load={model.load} layout={layout} />}
       <NodeCards {...{ model, arranged, placed, gesture, isInteractive, isMain }} />
-      <Links {...{ source, model, layout, placed, notes, isMain }} motionKey={motion.key} />
+      <Links {...{ model, layout, placed, notes, isMain }} motionKey={motion.key} />
       <Gaps layout={layout} sides={model.bands} canHeal={isMain && offers(allows, 'link.heal')} />
       {layout.addMenu && (
         <div className={styles.placed} style={styleOf(layout.addMenu)}>

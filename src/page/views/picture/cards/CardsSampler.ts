@@ -6,8 +6,9 @@ import { NodeField } from '../../../../model/protocol/Frame.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { shareUnchanged } from '../../../store/shareUnchanged.ts';
 import type { CardsModel } from './CardsModel.ts';
-import type { PictureSource } from './PictureSource.ts';
 import { readCards } from './readCards.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { readPlayback, readShownRun, subscribeToPicture } from './pictureState.ts';
 
 const HOLD_MS = 900;
 /** The fields of the model that change with almost every write. */
@@ -29,30 +30,34 @@ const FIGURES: ReadonlySet<string> = new Set([
 ]);
 
 export class CardsSampler {
-  readonly #source: PictureSource;
+  readonly #session: RunSession;
   #model: CardsModel | null = null;
   #outline = '';
   #takenMs = -Infinity;
 
-  constructor(source: PictureSource) {
-    this.#source = source;
+  constructor(session: RunSession) {
+    this.#session = session;
     this.sample(performance.now());
   }
 
   readonly model = (): CardsModel | null => this.#model;
 
   readonly subscribe = (listener: () => void): (() => void) => {
-    const { frames, playback, subscribe } = this.#source;
+    const { frames, workspace } = this.#session;
     let serial = -1;
     const update = (): void => {
       serial = frames.serial;
       if (this.sample(performance.now())) listener();
     };
     const stops = [
-      subscribe(update),
+      subscribeToPicture(this.#session, update),
       // A frame arrives after its summary if the worker had no free buffer.
-      onTick(() => {
-        if (serial !== frames.serial && (this.#model === null || !playback().isPlaying)) update();
+      onTick(workspace, () => {
+        if (
+          serial !== frames.serial &&
+          (this.#model === null || !readPlayback(this.#session).isPlaying)
+        )
+          update();
       }),
     ];
     update();
@@ -61,11 +66,11 @@ export class CardsSampler {
 
   /** @returns whether the model has changed */
   sample(clockMs: number): boolean {
-    const run = this.#source.read();
+    const run = readShownRun(this.#session);
     // The node counts differ briefly when another run is opened or a node is added.
     if (run === null || run.frame.nodes.length !== run.summary.nodes.length * NodeField.size)
       return false;
-    const { isPlaying, speed, isCovered, videoMs: nowMs = clockMs } = this.#source.playback();
+    const { isPlaying, speed, isCovered, videoMs: nowMs = clockMs } = readPlayback(this.#session);
     const { summary } = run;
     const next = readCards(run);
     // An application changes its keys with almost every request.

@@ -14,6 +14,7 @@ import { MapOwner } from './MapOwner.tsx';
 import { Parts } from './Parts.tsx';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The width and height of a card's button, in em. */
 const BUTTON_SIZE = 1.8;
@@ -178,6 +179,7 @@ interface FaultButtonProps {
 }
 
 function FaultButton({ content, instance, fault }: FaultButtonProps) {
+  const session = useSession();
   const label = useFit().t(`cards.${fault}Instance`, { number: instance + 1 });
   const Icon = ICONS[fault];
   return (
@@ -192,7 +194,7 @@ function FaultButton({ content, instance, fault }: FaultButtonProps) {
       })}
       title={label}
       aria-label={label}
-      onClick={() => void giveInput({ type: `client.${fault}`, instance })}
+      onClick={() => void giveInput(session, { type: `client.${fault}`, instance })}
     >
       <Icon size="1em" aria-hidden />
     </button>

@@ -1,12 +1,13 @@
 import { selectLink } from '../../../store/selection.ts';
 import { showCentreTab } from '../../../store/layout.ts';
 import { meshTabOf } from '../../../store/meshTab.ts';
-import { runStore } from '../../../store/run.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { Card, CardCut } from './CardsModel.ts';
 import type { FittedCut } from './fitCuts.ts';
 import styles from './CutMarks.module.css';
 import { longestOf } from './Phrase.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface CutMarksProps {
   readonly card: Card;
@@ -16,6 +17,7 @@ interface CutMarksProps {
 
 /** The marks of the cuts of a card. Each leads to its first link in the mesh. */
 export function CutMarks({ card, cuts, isInteractive }: CutMarksProps) {
+  const session = useSession();
   const t = useT();
   const Mark = isInteractive ? 'button' : 'span';
   return (
@@ -31,7 +33,10 @@ export function CutMarks({ card, cuts, isInteractive }: CutMarksProps) {
             aria-label={says}
             title={says}
             data-cut={cut.way}
-            {...(isInteractive && { type: 'button', onClick: () => showCut(card.node, cut) })}
+            {...(isInteractive && {
+              type: 'button',
+              onClick: () => showCut(session, card.node, cut),
+            })}
           >
             <CutCross />
             {text}
@@ -51,8 +56,8 @@ export function CutCross() {
 }
 
 /** The link begins at the node whose packets are dropped. */
-function showCut(node: number, { way, peers: [peer = node] }: CardCut): void {
-  selectLink(way === 'from' ? [peer, node] : [node, peer]);
-  const tab = meshTabOf(runStore.getState());
-  if (tab !== null) showCentreTab(tab);
+function showCut(session: RunSession, node: number, { way, peers: [peer = node] }: CardCut): void {
+  selectLink(session, way === 'from' ? [peer, node] : [node, peer]);
+  const tab = meshTabOf(session.workspace, session.state);
+  if (tab !== null) showCentreTab(session, tab);
 }

@@ -11,23 +11,25 @@ import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import { routeOf } from './chooseLinks.ts';
 import { keyframesOf } from './keyframesOf.ts';
 import { listDots, type LinkDots } from './listDots.ts';
-import type { PictureSource } from './PictureSource.ts';
+import { useBound, useSession } from '../../../store/session/context.ts';
+import { subscribeToPicture } from './pictureState.ts';
 
 const TRAVEL_MS = 1_700;
 /** The dots of neighbouring links are this share of the way apart, so that they do not move in step. */
 const STAGGER = 0.37;
 
 interface DotsProps {
-  readonly source: PictureSource;
   readonly router: Router;
   readonly links: readonly CardLink[];
   readonly fontPx: number;
 }
 
-export function Dots({ source, router, links, fontPx }: DotsProps) {
+export function Dots({ router, links, fontPx }: DotsProps) {
+  const session = useSession();
+  const subscribe = useBound(subscribeToPicture, session);
   // The dots are compared as text, so that they render only when their number changes.
-  const read = (): string => JSON.stringify(listDots(source, links, router));
-  const listed = useSyncExternalStore(source.subscribe, read, () => '[]');
+  const read = (): string => JSON.stringify(listDots(session, links, router));
+  const listed = useSyncExternalStore(subscribe, read, () => '[]');
   return (JSON.parse(listed) as readonly LinkDots[]).flatMap(({ from, to, kind, shard, count }) =>
     Array.from({ length: count }, (_, dot) => (
       <Dot
@@ -47,6 +49,7 @@ interface DotProps extends Omit<LinkDots, 'count'>, Pick<DotsProps, 'router' | '
 }
 
 const Dot = memo(function Dot({ router, from, to, kind, shard, fontPx, phase, isReply }: DotProps) {
+  const session = useSession();
   const dot = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const route = routeOf(router, { kind, from, to }) ?? [];
@@ -63,7 +66,7 @@ const Dot = memo(function Dot({ router, from, to, kind, shard, fontPx, phase, is
     <i
       ref={dot}
       className={styles.dot}
-      style={hueOfShard(shard)}
+      style={hueOfShard(session, shard)}
       data-reply={isReply || undefined}
       data-dot={`${kind} ${from} ${to}`}
       aria-hidden

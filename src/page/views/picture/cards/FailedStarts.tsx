@@ -6,8 +6,8 @@ import {
 } from '../../../../text/sentences/headline/failedStartWords.ts';
 import type { FailedStart } from '../../../../model/protocol/terminal/LabMachine.ts';
 import { failedStartsOf } from '../../../store/lab/labMachines.ts';
-import { useRun } from '../../../store/run.ts';
 import { useT } from '../../shared/language/useT.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './FailedStarts.module.css';
 
 /** Adds a row below the picture for a lab's containers that have not started a server. */

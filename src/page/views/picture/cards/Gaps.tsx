@@ -3,11 +3,12 @@ import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { gapOutline } from '../../../charts/gapOutline.ts';
 import { cutsBetween } from '../../../../model/protocol/network/Reachability.ts';
 import { giveTogether } from '../../../store/actions.ts';
-import { runStore } from '../../../store/run.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { Band } from './CardsModel.ts';
 import styles from './Faults.module.css';
 import { styleOf } from './styleOf.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface GapsProps {
   readonly layout: CardsLayout;
@@ -17,6 +18,7 @@ interface GapsProps {
 
 /** The gaps between the sides of a network partition, and the button that heals it. */
 export function Gaps({ layout, sides, canHeal }: GapsProps) {
+  const session = useSession();
   const t = useT();
   return layout.gaps.map(({ button, ...box }, at) => (
     <div key={at} data-testid="gap">
@@ -29,7 +31,7 @@ export function Gaps({ layout, sides, canHeal }: GapsProps) {
           aria-label={t('cards.healPartition')}
           title={t('cards.healPartition')}
           data-no-picture
-          onClick={() => heal(sides)}
+          onClick={() => heal(session, sides)}
         >
           {t('cards.heal')}
         </button>
@@ -54,12 +56,15 @@ export function GapShape({ box, label }: { readonly box: Box; readonly label: st
   );
 }
 
-function heal(sides: readonly Band[]): void {
-  const { summary } = runStore.getState();
+function heal(session: RunSession, sides: readonly Band[]): void {
+  const { summary } = session.state;
   if (summary === null) return;
   const faults = cutsBetween(
     summary.reachability,
     sides.map(({ nodes }) => nodes),
   );
-  void giveTogether(faults.map((fault) => ({ type: 'link.heal', fault })));
+  void giveTogether(
+    session,
+    faults.map((fault) => ({ type: 'link.heal', fault })),
+  );
 }

@@ -9,6 +9,7 @@ import styles from './Lanes.module.css';
 import { longestOf } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface LaneHeadsProps {
   readonly layout: CardsLayout;
@@ -38,6 +39,7 @@ const RANGES_MAX = 42;
 const LABELLED_HEIGHT_MIN = 1.7;
 
 function Head({ shard, segments, pin, box }: HeadProps) {
+  const session = useSession();
   const { t } = useFit();
   const count = countSlots(segments);
   const whole = { first: segments[0]?.first ?? 0, last: segments.at(-1)?.last ?? 0 };
@@ -46,7 +48,7 @@ function Head({ shard, segments, pin, box }: HeadProps) {
   return (
     <p
       className={styles.head}
-      style={{ ...styleOf(box), ...hueOfShard(shard) }}
+      style={{ ...styleOf(box), ...hueOfShard(session, shard) }}
       title={[...new Set(segments.map(({ says }) => longestOf(t, says)))].join('\n')}
       data-testid="lane-slots"
       data-down={segments.every(({ state }) => state === 'down') || undefined}

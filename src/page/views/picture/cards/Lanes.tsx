@@ -12,6 +12,7 @@ import {
 import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import type { CardsModel, LaneState } from './CardsModel.ts';
 import { spansOf } from './clientSpans.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './Lanes.module.css';
 
 interface LanesProps {
@@ -49,6 +50,7 @@ interface LaneProps {
 }
 
 const Lane = memo(function Lane({ layout, lane, states, bands }: LaneProps) {
+  const session = useSession();
   const spans = JSON.parse(bands) as readonly (VerticalSpan & { readonly x: number })[];
   const gaps = layout.gaps.filter(({ x }) => x > lane.x && x < rightOf(lane));
   const edges = [lane.x, ...gaps.map((gap) => centreOf(gap).x), rightOf(lane)];
@@ -70,7 +72,7 @@ const Lane = memo(function Lane({ layout, lane, states, bands }: LaneProps) {
     return (
       <g
         key={side}
-        style={hueOfShard(lane.shard)}
+        style={hueOfShard(session, lane.shard)}
         data-lane={lane.shard}
         data-state={states[side]}
         data-empty={isEmpty || undefined}

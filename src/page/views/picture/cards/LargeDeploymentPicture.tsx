@@ -11,6 +11,7 @@ import { findingsOf } from './slotFindings.ts';
 import { useArranged } from './useArranged.ts';
 import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 type ShardProps = Omit<SurfaceProps, 'arranged'>;
 
@@ -23,6 +24,7 @@ interface LargeDeploymentPictureProps extends ShardProps {
 /** The picture of a deployment that is too large to show whole: its dots, and a few shards in detail. */
 export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
   const { room, drawing, canAdd, ...shard } = props;
+  const { isInteractive } = useWorkspace();
   const fit = useFit();
   const { bar, names } = shard.model;
   const width = room.widthPx / room.basePx - 2 - (canAdd ? ADD_MENU_WIDTH + 0.5 : 0);
@@ -34,7 +36,7 @@ export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
   return (
     <div className={styles.withDrawing} data-phone={isPhoneRoom(room) || undefined}>
       <div className={styles.barRow}>
-        <Bar bar={bar} names={names} width={width} canAct={shard.source.isInteractive}>
+        <Bar bar={bar} names={names} width={width} canAct={isInteractive}>
           {bar.kind === 'slots' && <p className={styles.finding}>{finding}</p>}
         </Bar>
         {canAdd && (

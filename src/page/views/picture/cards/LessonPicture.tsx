@@ -8,12 +8,12 @@ import {
 } from '../../../../model/formats/lessons/stepParts.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useOffersAdding } from '../../../store/offersOperations.ts';
-import { useRun } from '../../../store/run.ts';
 import { KeySlotFrame } from '../bar/KeySlotFrame.tsx';
 import { AddButtons } from '../build/lazyAddButtons.ts';
 import styles from './Picture.module.css';
 import { RunPicture } from './Picture.tsx';
 import { ConsoleCard } from './ConsoleCard.tsx';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 
 interface LessonPictureProps {
   readonly shown: ShownParts | null;
@@ -23,7 +23,8 @@ interface LessonPictureProps {
 
 /** The picture of a lesson step, with only the nodes and parts that the step names. */
 export function LessonPicture({ shown, drawing }: LessonPictureProps): ReactNode {
-  useEffect(() => subscribeToSections({ typed: true }), []);
+  const workspace = useWorkspace();
+  useEffect(() => subscribeToSections(workspace, { typed: true }), [workspace]);
   const canAdd = useOffersAdding();
   const hasField = hasPart(shown, 'keyslot');
   const ranges = useRun(({ summary }) => (hasField ? summary?.slots?.ranges : undefined));

@@ -11,14 +11,13 @@ import { Piles } from './marks/Piles.tsx';
 import { boxesOfPiles, type PlacedPile } from './marks/placePiles.ts';
 import { Messages } from './messages/Messages.tsx';
 import styles from './Picture.module.css';
-import type { PictureSource } from './PictureSource.ts';
 import { Notes } from './Notes.tsx';
 import { NoEntrySigns } from './NoEntrySigns.tsx';
 import type { PlacedNotes } from './placeNotes.ts';
 import { outletsOf } from './clientSpans.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface LinksProps {
-  readonly source: PictureSource;
   readonly model: CardsModel;
   readonly layout: CardsLayout;
   readonly placed: readonly PlacedPile[];
@@ -30,8 +29,8 @@ interface LinksProps {
 
 /** Everything between the cards: the arrows, the messages that travel along them, and the piles. */
 export function Links(props: LinksProps) {
-  const { source, model, layout, placed, notes, isMain, motionKey } = props;
-  const { isInteractive } = source;
+  const { model, layout, placed, notes, isMain, motionKey } = props;
+  const { isInteractive } = useWorkspace();
   const router = useRouter(props);
   const node = useSelection(({ group }) => (isInteractive && group.length === 1 ? group[0] : -1));
   const chosen = useSelection(({ link }) => (isInteractive ? link : null));
@@ -54,8 +53,8 @@ export function Links(props: LinksProps) {
       <NoEntrySigns {...{ layout, router, links }} cards={model.cards} />
       <Piles piles={placed} names={model.names} isInteractive={isInteractive} />
       <Notes {...notes} />
-      {!layout.isDense && <Dots {...{ source, router, links }} fontPx={layout.fontPx} />}
-      <Messages {...{ source, layout, router, links, isMain }} />
+      {!layout.isDense && <Dots {...{ router, links }} fontPx={layout.fontPx} />}
+      <Messages {...{ layout, router, links, isMain }} />
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import type { MapRange } from './CardsModel.ts';
 import styles from './Clients.module.css';
 import { styleOf } from './styleOf.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The copy of the map on the screen, as shares of the laptop's size. */
 const COPY = { x: 0.62, y: 0.13, width: 0.15, height: 0.58 };
@@ -20,6 +21,7 @@ interface MapOwnerProps {
 
 /** One client with the slot map on its screen, of which the card's map is an enlargement. No proxy holds the map. */
 export function MapOwner({ card, laptop, map, ranges, isFailing }: MapOwnerProps) {
+  const session = useSession();
   const { x, y, width, height } = laptop;
   const isLeft = map.x > x;
   const copy = {
@@ -53,7 +55,7 @@ export function MapOwner({ card, laptop, map, ranges, isFailing }: MapOwnerProps
           <rect
             key={at}
             className={styles.copy}
-            style={hueOfShard(range.shard)}
+            style={hueOfShard(session, range.shard)}
             {...copy}
             y={copy.y + top}
             height={copy.height - top}

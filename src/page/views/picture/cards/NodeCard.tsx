@@ -7,7 +7,6 @@ import { isRemoved } from '../../../../model/protocol/deployment.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
 import { useIsHighlighted } from '../../../store/lesson/highlights.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { hoverNode, selectNode, useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { hueOfShard } from '../../shared/chart/hueOf.ts';
@@ -25,6 +24,7 @@ import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
 import { Ring } from './marks/Ring.tsx';
 import { SquareIcon } from './marks/Squares.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const CardActions = lazyComponent(() =>
   import('./CardActions.tsx').then((part) => part.CardActions),
@@ -50,6 +50,7 @@ interface NodeCardProps {
 
 /** One node: its name, role and data, with its timer at one corner and its badges at the bottom. */
 export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
+  const session = useSession();
   const { place, machine, offset, captioned, meter, isStaged, isInteractive, isMain } = props;
   const card = withoutCaptioned(props.card, captioned);
   const { node } = card;
@@ -70,7 +71,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       style={
         {
           ...styleOf(moved),
-          ...hueOfShard(card.shard),
+          ...hueOfShard(session, card.shard),
           '--padding': `${padding}em`,
         } as CSSProperties
       }
@@ -87,9 +88,9 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       data-hovered={isHovered || undefined}
       data-dragged={offset !== null || undefined}
       onPointerEnter={({ pointerType }) =>
-        isInteractive && pointerType !== 'touch' && hoverNode(node)
+        isInteractive && pointerType !== 'touch' && hoverNode(session, node)
       }
-      onPointerLeave={() => isInteractive && hoverNode(null)}
+      onPointerLeave={() => isInteractive && hoverNode(session, null)}
     >
       {isInteractive && <SelectButton {...{ node, isSelected, isMain }} />}
       <div className={styles.face}>
@@ -196,6 +197,7 @@ interface SelectButtonProps {
 
 /** Covers the card. The nodes are one tab stop, and the arrow keys move between them. */
 function SelectButton({ node, isSelected, isMain }: SelectButtonProps) {
+  const session = useSession();
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useFactsOf(node);
@@ -211,11 +213,11 @@ function SelectButton({ node, isSelected, isMain }: SelectButtonProps) {
       tabIndex={isCurrent || !isMain ? 0 : -1}
       aria-pressed={isSelected}
       onFocus={({ currentTarget }) => {
-        if (!isSelected && currentTarget.matches(':focus-visible')) selectNode(node);
+        if (!isSelected && currentTarget.matches(':focus-visible')) selectNode(session, node);
       }}
-      onClick={({ shiftKey }: MouseEvent) => selectClicked(node, shiftKey)}
+      onClick={({ shiftKey }: MouseEvent) => selectClicked(session, node, shiftKey)}
     >
-      <span className="visually-hidden">{describeNode(t, node, facts, nodes)}</span>
+      <span className="visually-hidden">{describeNode(session, t, node, facts, nodes)}</span>
     </button>
   );
 }

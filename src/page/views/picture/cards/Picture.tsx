@@ -2,10 +2,9 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactN
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
 import { failedStartsOf } from '../../../store/lab/labMachines.ts';
-import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useOffersAdding } from '../../../store/offersOperations.ts';
-import { useRun, isOutOfService } from '../../../store/run.ts';
+import { isOutOfService } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { WithSuspects } from './suspects/WithSuspects.tsx';
@@ -14,10 +13,10 @@ import { CardsSampler } from './CardsSampler.ts';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { followShard } from './followShard.ts';
 import styles from './Picture.module.css';
-import { OPEN_RUN, type PictureSource } from './PictureSource.ts';
 import { useArranged } from './useArranged.ts';
 import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const LargePicture = lazyComponent(() =>
   import('../large/LargePicture.tsx').then((part) => part.LargePicture),
@@ -32,25 +31,27 @@ const LargeDeploymentPicture = lazyComponent(() =>
 
 /** The picture of the open run. It fills its parent. */
 export function RunPicture(props: Pick<PictureProps, 'Console'>) {
-  const generation = useRun((run) => run.generation);
+  const session = useSession();
+  const workspace = useWorkspace();
+  const visitId = useRun((run) => run.visitId);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isEmpty = useRun(({ summary }) => summary?.nodes.every(isRemoved) === true);
   const hasFailedStart = useRun(({ summary }) => Boolean(failedStartsOf(summary)?.length));
   const isHarmless = useRun(isOutOfService);
-  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  const isNodeView = useSelection(({ seenBy }) => seenBy >= 0);
   const canAdd = useOffersAdding() && props.Console === undefined;
-  useEffect(followShard, [generation]);
+  useEffect(() => followShard(session), [session]);
   // The large-cluster view requests these only while it draws them.
   useEffect(
-    () => (isLarge ? undefined : subscribeToSections({ beliefs: true, packets: true })),
-    [isLarge],
+    () => (isLarge ? undefined : subscribeToSections(workspace, { beliefs: true, packets: true })),
+    [workspace, isLarge],
   );
   const picture = isEmpty ? (
     <EmptyLab />
   ) : (
     <Picture
-      key={generation}
-      source={OPEN_RUN}
+      key={visitId}
+
       drawing={isLarge && <LargePicture />}
       hidesCards={isLarge && isNodeView}
       canAdd={canAdd}
@@ -63,7 +64,6 @@ export function RunPicture(props: Pick<PictureProps, 'Console'>) {
 }
 
 interface PictureProps {
-  readonly source: PictureSource;
   /** Shown in place of the cards in a large cluster. */
   readonly drawing?: ReactNode;
   /** Whether to show only the drawing, as for one node's view. The cards always show the actual state. */
@@ -78,17 +78,17 @@ interface PictureProps {
 
 /** Shows the nodes as cards or, in a large cluster, as a drawing beside the cards of one shard. */
 export function Picture(props: PictureProps) {
-  const { source, drawing, hidesCards = false, canAdd = false, Console } = props;
+  const session = useSession();
+  const { isInteractive } = session.workspace;
+  const { drawing, hidesCards = false, canAdd = false, Console } = props;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
-  const sampler = useMemo(() => new CardsSampler(source), [source]);
+  const sampler = useMemo(() => new CardsSampler(session), [session]);
   const model = useSyncExternalStore(sampler.subscribe, sampler.model);
   const [isShown, setShown] = useState(false);
-  const barToggle = source.isInteractive
-    ? { isShown, toggle: () => setShown(!isShown) }
-    : undefined;
+  const barToggle = isInteractive ? { isShown, toggle: () => setShown(!isShown) } : undefined;
   const selected = useSelection(({ group }) =>
-    source.isInteractive && group.length === 1 ? (group[0] ?? -1) : -1,
+    isInteractive && group.length === 1 ? (group[0] ?? -1) : -1,
   );
   const fit = useFit();
   const isWhole = model !== null && !model.isOneShard && !hidesCards;
@@ -108,10 +108,10 @@ export function Picture(props: PictureProps) {
       data-harmless={props.isHarmless || undefined}
       aria-busy={!isReady}
     >
-      {isReady && arranged && <CardSurface {...{ source, model, arranged, Console, barToggle }} />}
+      {isReady && arranged && <CardSurface {...{ model, arranged, Console, barToggle }} />}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
-        <LargeDeploymentPicture {...{ source, model, room, drawing, canAdd }} />
+        <LargeDeploymentPicture {...{ model, room, drawing, canAdd }} />
       )}
     </div>
   );

@@ -6,6 +6,7 @@ import type { MapRange } from './CardsModel.ts';
 import styles from './Clients.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** A lower range has no room for its node's name, in em. */
 const NAMED_HEIGHT_MIN = 1.15;
@@ -27,6 +28,7 @@ interface SlotMapProps {
 
 /** The slot map that a client has cached. Each range names its node, and is marked while it is stale. */
 export function SlotMap({ box, ranges, names, bar }: SlotMapProps) {
+  const session = useSession();
   const { t, measure } = useFit();
   const described = ranges.slice(0, ranges.length > DESCRIBED_MAX ? 0 : undefined).map((range) => {
     const params = { slots: formatSlots(range), name: names[range.node] ?? '?' };
@@ -41,7 +43,7 @@ export function SlotMap({ box, ranges, names, bar }: SlotMapProps) {
     return (
       <b
         key={at}
-        style={{ top: `${top}%`, height: `${height}%`, ...hueOfShard(range.shard) }}
+        style={{ top: `${top}%`, height: `${height}%`, ...hueOfShard(session, range.shard) }}
         data-cached={name}
         data-stale={range.isStale || undefined}
         data-thin={heightEm < 0.5 || undefined}

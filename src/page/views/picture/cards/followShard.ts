@@ -9,8 +9,8 @@ import { isRemoved, isSentinel } from '../../../../model/protocol/deployment.ts'
 import type { NodeSummary, RunSummary } from '../../../../model/protocol/Summary.ts';
 import type { NodeIndex } from '../../../../model/protocol/WorldInput.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
-import { runStore } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** The reasons to look at a shard, most urgent first. Each has a stable key and names a node. */
 function reasonsIn(summary: RunSummary | null): ReadonlyMap<string, NodeIndex> {
@@ -53,31 +53,31 @@ function selectedShards(nodes: readonly NodeSummary[], group: readonly NodeIndex
 }
 
 /** Keeps the simulation reporting the writes of the right shards. @returns a function that stops */
-export function followShard(): () => void {
+export function followShard(session: RunSession): () => void {
   let unsubscribe: (() => void) | undefined;
   let requested = '';
   let followed = 0;
   const update = (troubled: NodeIndex | undefined, clicked: NodeIndex | null): void => {
-    const nodes = runStore.getState().summary?.nodes ?? [];
+    const nodes = session.state.summary?.nodes ?? [];
     const isLarge = isLargeCluster(nodes.length);
     const candidates = [troubled ?? -1, isLarge ? -1 : (clicked ?? -1), followed];
     followed = candidates.find((node) => isServer(nodes[node])) ?? nodes.find(isServer)?.index ?? 0;
-    const selected = isLarge ? selectedShards(nodes, selectionStore.getState().group) : [];
+    const selected = isLarge ? selectedShards(nodes, selectionStore.get(session).group) : [];
     const [writesOf = followed, ...alsoWritesOf] = selected;
     const request = [writesOf, ...alsoWritesOf].join();
     if (request === requested) return;
     requested = request;
     const previous = unsubscribe;
-    unsubscribe = subscribeToSections({ writesOf, alsoWritesOf });
+    unsubscribe = subscribeToSections(session.workspace, { writesOf, alsoWritesOf });
     previous?.();
   };
-  const { summary } = runStore.getState();
-  update(summary ? newlyTroubled(null, summary) : undefined, selectionStore.getState().node);
+  const { summary } = session.state;
+  update(summary ? newlyTroubled(null, summary) : undefined, selectionStore.get(session).node);
   const stops = [
-    selectionStore.subscribe(({ node, group }, before) => {
+    selectionStore.subscribe(session, ({ node, group }, before) => {
       if (group !== before.group) update(undefined, node === before.node ? null : node);
     }),
-    runStore.subscribe(({ summary: now }, { summary: before }) => {
+    session.subscribe(({ summary: now }, { summary: before }) => {
       if (now !== before && now !== null) update(newlyTroubled(before, now), null);
     }),
   ];

@@ -7,8 +7,9 @@ import { isMotionReduced } from '../../../store/settings.ts';
 import { packetsOf } from '../packets/packetsOf.ts';
 import type { CardLink } from './CardsModel.ts';
 import { routeOf } from './chooseLinks.ts';
-import type { PictureSource } from './PictureSource.ts';
 import { rateOf } from './readLinks.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { readPlayback, readShownRun } from './pictureState.ts';
 
 export interface LinkDots extends Pick<CardLink, 'from' | 'to' | 'kind'> {
   readonly shard: number;
@@ -28,12 +29,12 @@ const SPACING_EM_MIN = 4;
 const DOTS_MAX = 4;
 
 export function listDots(
-  source: PictureSource,
+  session: RunSession,
   links: readonly CardLink[],
   router: Router,
 ): readonly LinkDots[] {
-  const { isPlaying, speed, isCovered } = source.playback();
-  const run = isPlaying && !isCovered && !isMotionReduced() ? source.read() : null;
+  const { isPlaying, speed, isCovered } = readPlayback(session);
+  const run = isPlaying && !isCovered && !isMotionReduced() ? readShownRun(session) : null;
   if (run === null) return [];
   const { hasSinglePackets, isSlow } = packetsOf(run, speed, isPlaying);
   if (hasSinglePackets) return [];

@@ -15,7 +15,6 @@ import {
 } from '../../../charts/hitTest.ts';
 import { allowedNow, offers } from '../../../store/challenge/rules.ts';
 import { layoutStore } from '../../../store/layout.ts';
-import { runStore } from '../../../store/run.ts';
 import { selectionStore, selectNode } from '../../../store/selection.ts';
 import { endStroke, moveNodes, selectClicked, type Stroke } from '../gestures.ts';
 import type { MenuTarget } from '../PictureMenu.tsx';
@@ -23,6 +22,8 @@ import type { Band } from './CardsModel.ts';
 import { instanceAt } from '../../../charts/cards/clientEnds.ts';
 import { onlySideOf } from '../../../../model/protocol/network/Reachability.ts';
 import { CLIENT_END } from '../../../../model/protocol/Frame.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface Drag {
   readonly kind: 'drag';
@@ -40,6 +41,8 @@ interface Gestures {
 }
 
 export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestures {
+  const session = useSession();
+  const workspace = useWorkspace();
   const [gesture, setGesture] = useState<Gesture | null>(null);
   const press = useRef<{ readonly start: Point; readonly node: number | null } | null>(null);
   const places = layout.cards.map((card) => ({ ...centreOf(card), index: card.node }));
@@ -61,25 +64,26 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
       const at = pointOf(event, layout);
       const offset = { x: at.x - start.x, y: at.y - start.y };
       if (!gesture && Math.hypot(offset.x, offset.y) * layout.fontPx < DRAG_MIN_PX) return;
-      if (node !== null && !offers(allowedNow(), 'link.cut')) return;
+      if (node !== null && !offers(allowedNow(workspace), 'link.cut')) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       const isDrawing = layoutStore.getState().isDrawingPartition;
       const drawn = gesture !== null && gesture.kind !== 'drag' ? gesture.points : [start];
       if (node === null || isDrawing)
         return setGesture({ kind: isDrawing ? 'wall' : 'lasso', points: [...drawn, at] });
       const target = dropTargetAt(layout, at, node < 0);
-      setGesture({ kind: 'drag', nodes: withGroup(node), offset, target });
+      setGesture({ kind: 'drag', nodes: withGroup(session, node), offset, target });
     },
     onPointerUp: (event) => {
       const isClick = press.current !== null && gesture === null;
       cancel();
-      if (isClick) click(event);
-      else if (gesture?.kind === 'drag') drop(sides, gesture);
-      else if (gesture !== null) endStroke(places, gesture, placesOfInstances(layout));
+      if (isClick) click(session, event);
+      else if (gesture?.kind === 'drag') drop(session, sides, gesture);
+      else if (gesture !== null) endStroke(session, places, gesture, placesOfInstances(layout));
     },
     onPointerCancel: cancel,
     onKeyDown: (event) => {
-      if (event.key !== 'Escape' || gesture === null) return onArrowKey(event, places, sides);
+      if (event.key !== 'Escape' || gesture === null)
+        return onArrowKey(session, event, places, sides);
       event.preventDefault();
       cancel();
     },
@@ -87,18 +91,19 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
   return { gesture, handlers };
 }
 
-function drop(sides: readonly Band[], { nodes, target }: Drag): void {
-  if (target !== null) move(sides, nodes, target.side, target.edge === 'left');
+function drop(session: RunSession, sides: readonly Band[], { nodes, target }: Drag): void {
+  if (target !== null) move(session, sides, nodes, target.side, target.edge === 'left');
 }
 
 function move(
+  session: RunSession,
   sides: readonly Band[],
   nodes: readonly number[],
   target: number,
   isLeft = false,
 ): void {
   const members = sides.map((side) => side.nodes);
-  moveNodes(members, nodes, target, isLeft ? 'left' : 'right');
+  moveNodes(session, members, nodes, target, isLeft ? 'left' : 'right');
 }
 
 function placesOfInstances({ clients }: CardsLayout): readonly Point[] {
@@ -108,6 +113,7 @@ function placesOfInstances({ clients }: CardsLayout): readonly Point[] {
 }
 
 function onArrowKey(
+  session: RunSession,
   event: KeyboardEvent,
   places: readonly NodePoint[],
   sides: readonly Band[],
@@ -119,24 +125,35 @@ function onArrowKey(
   event.preventDefault();
   const node = Number(focused);
   const step = direction === 'up' || direction === 'left' ? -1 : 1;
-  if (node < 0) return stepInstance(sides, node, step);
+  if (node < 0) return stepInstance(session, sides, node, step);
   if (event.shiftKey) {
     const next = sides.findIndex(({ nodes }) => nodes.includes(node)) + step;
-    return move(sides, withGroup(node), next in sides ? next : NEW_SIDE, step < 0);
+    return move(
+      session,
+      sides,
+      withGroup(session, node),
+      next in sides ? next : NEW_SIDE,
+      step < 0,
+    );
   }
   const next = neighbour(places, node, direction);
   if (next === null) return;
-  selectNode(next);
+  selectNode(session, next);
   event.currentTarget.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus();
 }
 
 /** An instance that reaches several sides stands above the first. */
-function stepInstance(sides: readonly Band[], end: number, step: number): void {
-  const { summary } = runStore.getState();
+function stepInstance(
+  session: RunSession,
+  sides: readonly Band[],
+  end: number,
+  step: number,
+): void {
+  const { summary } = session.state;
   if (summary === null) return;
   const members = sides.map(({ nodes }) => nodes);
   const next = onlySideOf(summary.reachability, members, instanceAt(end)) + step;
-  if (next >= NEW_SIDE && next < sides.length) move(sides, [end], next);
+  if (next >= NEW_SIDE && next < sides.length) move(session, sides, [end], next);
 }
 
 /** The instance under an event, which can be moved only while there is a partition. */
@@ -146,25 +163,25 @@ function endAt({ target }: MouseEvent | KeyboardEvent, sides: readonly Band[]): 
 }
 
 /** Buttons and arrows handle their own clicks. The background clears the selection. */
-function click(event: MouseEvent): void {
+function click(session: RunSession, event: MouseEvent): void {
   if ((event.target as Element).closest('button, [data-link]')) return;
   const node = nodeAt(event);
-  if (node === null) selectNode(null);
-  else selectClicked(node, event.shiftKey);
+  if (node === null) selectNode(session, null);
+  else selectClicked(session, node, event.shiftKey);
 }
 
 /** Selects the node under the pointer for the context menu, or returns the link under it. */
-export function menuTargetOf(event: MouseEvent): MenuTarget {
+export function menuTargetOf(session: RunSession, event: MouseEvent): MenuTarget {
   const node = nodeAt(event);
-  if (node !== null && !selectionStore.getState().group.includes(node)) selectNode(node);
+  if (node !== null && !selectionStore.get(session).group.includes(node)) selectNode(session, node);
   const ends = (event.target as Element).closest<SVGElement>('[data-link]')?.dataset['link'];
   const [from, to] = ends?.split(' ').map(Number) ?? [];
   return { fault: null, link: from === undefined || to === undefined ? null : [from, to] };
 }
 
 /** A selected node moves together with the rest of the selection. */
-function withGroup(node: number): readonly number[] {
-  const { group } = selectionStore.getState();
+function withGroup(session: RunSession, node: number): readonly number[] {
+  const { group } = selectionStore.get(session);
   return group.includes(node) ? group : [node];
 }
 

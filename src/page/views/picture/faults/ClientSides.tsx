@@ -1,7 +1,7 @@
 import type { InstanceSide } from '../../../../model/protocol/network/Partition.ts';
-import { useRun } from '../../../store/run.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { useT } from '../../shared/language/useT.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './PartitionProposal.module.css';
 
 interface ClientSidesProps {

@@ -17,7 +17,7 @@ import { menuFaults } from '../../../store/menuFaults.ts';
 import { roleOf, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { faultContext, planFault, runFault } from '../../../store/runFault.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { DropHead, DropItem, DropRule, DropSub } from '../../../ui/DropMenu.tsx';
@@ -26,6 +26,8 @@ import { FAULT_ICONS } from './faultIcons.tsx';
 import { chooseMasterToFail } from '../../../../analysis/runs/headline/suggestions.ts';
 import { IsolateItem } from './IsolateItem.tsx';
 import { LazySiteItems } from './SiteMenu.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * Maximum number of nodes that a fault menu lists. To target another node, the user selects it in
@@ -39,11 +41,12 @@ export const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
 
 /** Menu items to kill the selected nodes or another running node. */
 export function KillItems() {
+  const session = useSession();
   const t = useT();
   const facts = useNodeFacts();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const group = useSelection((selection) => selection.group);
-  const context = faultContext();
+  const context = faultContext(session);
   const alive = byShard(cards)
     .map(({ index }) => index)
     .filter((node) => decideFault('kill', { ...context, group: [node] }).canAct);
@@ -54,7 +57,10 @@ export function KillItems() {
   return (
     <>
       {(group.length > 1 || listed.length === 0) && (
-        <FaultItem action="kill" title={t('faults.killNamed', { name: describeNodes(t, group) })} />
+        <FaultItem
+          action="kill"
+          title={t('faults.killNamed', { name: describeNodes(session, t, group) })}
+        />
       )}
       {listed.map((node) => (
         <DropItem
@@ -63,11 +69,11 @@ export function KillItems() {
           note={t(`stage.${roleOf(facts[node] ?? null)}`)}
           {...(selected.includes(node) && { keys: FAULT_ACTION_SPECS.kill.keys })}
           onSelect={() => {
-            selectNode(node);
-            void runFault('kill', [node]);
+            selectNode(session, node);
+            void runFault(session, 'kill', [node]);
           }}
         >
-          {t('faults.killNamed', { name: nameOf(node) })}
+          {t('faults.killNamed', { name: nameOf(session, node) })}
         </DropItem>
       ))}
       {isMany && <DropHead>{t('faults.selectOthers')}</DropHead>}
@@ -77,6 +83,7 @@ export function KillItems() {
 
 /** Menu items for the ways to create a partition. */
 export function PartitionItems() {
+  const session = useSession();
   const t = useT();
   const selected = useSelection((selection) => selection.group);
   const nodes = useNodeFacts();
@@ -87,7 +94,7 @@ export function PartitionItems() {
   const isAlone = sides?.some((side) => side.length === 1 && side[0] === master);
   const group = selected.length > 0 || master < 0 || isAlone ? selected : [master];
   const draw = (): void => {
-    showCentreTab('overview');
+    showCentreTab(session, 'overview');
     setDrawingPartition(true);
   };
   return (
@@ -98,33 +105,38 @@ export function PartitionItems() {
         keys={group === selected ? FAULT_ACTION_SPECS.isolate.keys : undefined}
       >
         <IsolateIcon size={14} aria-hidden style={ICON_STYLE} />
-        {t('faults.isolateNamed', { name: describeNodes(t, group) })}
+        {t('faults.isolateNamed', { name: describeNodes(session, t, group) })}
       </IsolateItem>
       <BothSidesItem group={group} />
       <DropItem keys="D" leadsTo="main" onSelect={draw}>
         {t('faults.wall')}
       </DropItem>
       <DropItem onSelect={() => openDialog('partition')}>{t('faults.partition')}</DropItem>
-      {planFault('heal').canAct && <DropRule />}
-      {planFault('heal').canAct && <FaultItem action="heal" title={t('headline.offerHeal')} />}
+      {planFault(session, 'heal').canAct && <DropRule />}
+      {planFault(session, 'heal').canAct && (
+        <FaultItem action="heal" title={t('headline.offerHeal')} />
+      )}
     </>
   );
 }
 
 function BothSidesItem({ group }: { readonly group: readonly number[] }) {
+  const session = useSession();
   const t = useT();
-  const plan = planFault('isolate', group);
+  const plan = planFault(session, 'isolate', group);
   const summary = useRun((run) => run.summary);
   const inputs =
-    plan.canAct && summary ? isolateWithClient(plan.inputs, presentWorkload(), summary) : null;
+    plan.canAct && summary
+      ? isolateWithClient(plan.inputs, presentWorkload(session), summary)
+      : null;
   // A challenge counts its actions, and the clients of a lab or of the bridge cannot be divided.
-  const isOwnRun = useRun(({ isLive }) => !isLive) && faultContext().allows === undefined;
+  const isOwnRun = useRun(({ isLive }) => !isLive) && faultContext(session).allows === undefined;
   const { hasTrafficSwitch } = useBehaviour();
   if (inputs === null || !isOwnRun || hasTrafficSwitch) return null;
   return (
-    <DropItem leadsTo="main" onSelect={() => void giveTogether(inputs)}>
+    <DropItem leadsTo="main" onSelect={() => void giveTogether(session, inputs)}>
       <IsolateIcon size={14} aria-hidden style={ICON_STYLE} />
-      {t('faults.isolateWithClient', { name: describeNodes(t, group) })}
+      {t('faults.isolateWithClient', { name: describeNodes(session, t, group) })}
     </DropItem>
   );
 }
@@ -134,11 +146,12 @@ function BothSidesItem({ group }: { readonly group: readonly number[] }) {
  * the power of whole sites, rollouts and upgrades.
  */
 export function MoreItems() {
+  const session = useSession();
   const t = useT();
   const group = useSelection((selection) => selection.group);
   const hasSites = useRun((run) => run.setup?.network.sites !== undefined);
   useNodeFacts();
-  const context = faultContext();
+  const context = faultContext(session);
   const { common, rare, rollout } = menuFaults(context);
   const item = (action: FaultAction) => (
     <FaultItem key={action} action={action} title={t(`fault.name_${action}`)} />
@@ -156,17 +169,17 @@ export function MoreItems() {
         </>
       )}
       {hasSites && <LazySiteItems menu="more" />}
-      <DropHead>{t('faults.on', { name: describeNodes(t, group) })}</DropHead>
+      <DropHead>{t('faults.on', { name: describeNodes(session, t, group) })}</DropHead>
       {common.filter((action) => !OWN_MENUS.has(action)).map(item)}
       {rare.length > 0 && <DropSub title={t('faults.rare')}>{rare.map(item)}</DropSub>}
     </>
   );
 }
 
-function describeNodes(t: T, group: readonly number[]): string {
+function describeNodes(session: RunSession, t: T, group: readonly number[]): string {
   const [only] = group;
   if (only === undefined) return t('faults.selection');
-  return group.length === 1 ? nameOf(only) : t('stage.manyNodes', { count: group.length });
+  return group.length === 1 ? nameOf(session, only) : t('stage.manyNodes', { count: group.length });
 }
 
 interface FaultItemProps {
@@ -175,19 +188,20 @@ interface FaultItemProps {
 }
 
 function FaultItem({ action, title }: FaultItemProps) {
+  const session = useSession();
   const t = useT();
   const group = useSelection((selection) => selection.group);
-  const plan = planFault(action, group);
+  const plan = planFault(session, action, group);
   const Icon = FAULT_ICONS[FAULT_ACTION_SPECS[action].icon];
   return (
     <DropItem
       keys={FAULT_ACTION_SPECS[action].keys}
       leadsTo="main"
-      {...(affectsAllNodes(action, faultContext()) && { note: t('faults.allNodes') })}
+      {...(affectsAllNodes(action, faultContext(session)) && { note: t('faults.allNodes') })}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
-      onSelect={() => void runFault(action, group)}
+      onSelect={() => void runFault(session, action, group)}
     >
-      <span title={plan.canAct ? describeEffect(t, action, group) : undefined}>
+      <span title={plan.canAct ? describeEffect(session, t, action, group) : undefined}>
         <Icon size={14} aria-hidden style={ICON_STYLE} />
         {title}
       </span>

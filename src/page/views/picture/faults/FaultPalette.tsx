@@ -10,7 +10,6 @@ import {
   LINK_ACTIONS,
 } from '../../../store/faultActions.ts';
 import { useLayout } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import { runFault } from '../../../store/runFault.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -20,6 +19,7 @@ import { useIsNarrow } from '../../../ui/useMedia.ts';
 import { KillItems, MoreItems, OWN_MENUS, PartitionItems } from './FaultItems.tsx';
 import styles from './FaultPalette.module.css';
 import { UndoButtons } from '../../shared/undo/lazyUndo.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const LinkPalette = lazyComponent(() =>
   import('./LinkPalette.tsx').then((part) => part.LinkPalette),
@@ -47,6 +47,7 @@ export function FaultPalette({ children }: { readonly children?: ReactNode }) {
 }
 
 function NodePalette({ children }: { readonly children: ReactNode }) {
+  const session = useSession();
   const t = useT();
   const { hasTrafficSwitch } = useBehaviour();
   const isNarrow = useIsNarrow();
@@ -71,7 +72,7 @@ function NodePalette({ children }: { readonly children: ReactNode }) {
           look={isNarrow ? 'plain' : 'quiet'}
           aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}
           title={t('headline.offerHeal')}
-          onClick={() => void runFault('heal')}
+          onClick={() => void runFault(session, 'heal')}
         >
           {t('faults.healOne')}
         </Button>

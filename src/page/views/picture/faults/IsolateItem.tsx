@@ -7,10 +7,11 @@ import {
 } from '../../../../model/protocol/network/Partition.ts';
 import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 import { giveTogether } from '../../../store/actions.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import { planFault } from '../../../store/runFault.ts';
 import { DropItem } from '../../../ui/DropMenu.tsx';
 import { useT, type T } from '../../shared/language/useT.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 interface IsolateItemProps {
   readonly nodes: readonly number[];
@@ -21,9 +22,10 @@ interface IsolateItemProps {
 
 /** A menu item that isolates nodes at once, because its label already says where the clients will be. */
 export function IsolateItem({ nodes, children, ...rest }: IsolateItemProps) {
+  const session = useSession();
   const t = useT();
   const summary = useRun((run) => run.summary);
-  const plan = planFault('isolate', nodes);
+  const plan = planFault(session, 'isolate', nodes);
   const clients =
     summary && plan.canAct && defaultClientSides(summary, sidesAround(summary, nodes));
   return (
@@ -32,7 +34,7 @@ export function IsolateItem({ nodes, children, ...rest }: IsolateItemProps) {
       {...(clients && { description: describeClientSides(t, clients) })}
       leadsTo="main"
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
-      onSelect={() => void isolate(nodes)}
+      onSelect={() => void isolate(session, nodes)}
     >
       {children}
     </DropItem>
@@ -40,11 +42,12 @@ export function IsolateItem({ nodes, children, ...rest }: IsolateItemProps) {
 }
 
 /** Isolates nodes, with the clients on their default sides. */
-export async function isolate(nodes: readonly number[]): Promise<void> {
-  const { summary } = runStore.getState();
+export async function isolate(session: RunSession, nodes: readonly number[]): Promise<void> {
+  const { summary } = session.state;
   if (summary === null) return;
   const sides = sidesAround(summary, nodes);
   await giveTogether(
+    session,
     partitionInputs(summary, { sides, clients: defaultClientSides(summary, sides) }),
   );
 }

@@ -4,10 +4,10 @@ import { faultsOn } from '../../../../model/protocol/network/Reachability.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { giveInput, giveTogether } from '../../../store/actions.ts';
 import { isAllowedIn, LINK_ACTIONS, linkFault } from '../../../store/faultActions.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectNode, type SelectionState } from '../../../store/selection.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './LinkPalette.module.css';
 
 interface LinkPaletteProps {
@@ -16,6 +16,7 @@ interface LinkPaletteProps {
 
 /** The fault buttons for the selected link, shown in place of the node faults. */
 export function LinkPalette({ link }: LinkPaletteProps) {
+  const session = useSession();
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const faults = useRun((run) => run.summary?.reachability.faults) ?? [];
@@ -28,7 +29,7 @@ export function LinkPalette({ link }: LinkPaletteProps) {
     <div role="toolbar" aria-label={name} className={styles.palette}>
       <strong>{name}</strong>
       {LINK_ACTIONS.filter((action) => isAllowedIn(action, { allows })).map((action) => (
-        <Button key={action} onClick={() => void giveInput(linkFault(action, [a], [b]))}>
+        <Button key={action} onClick={() => void giveInput(session, linkFault(action, [a], [b]))}>
           {t(`fault.link_${action}`)}
         </Button>
       ))}
@@ -36,13 +37,20 @@ export function LinkPalette({ link }: LinkPaletteProps) {
         <Button
           look="strong"
           onClick={() =>
-            void giveTogether(here.map(({ id }) => ({ type: 'link.heal', fault: id })))
+            void giveTogether(
+              session,
+              here.map(({ id }) => ({ type: 'link.heal', fault: id })),
+            )
           }
         >
           {t('stage.healWall')}
         </Button>
       )}
-      <IconButton icon={<X size={14} />} label={t('app.close')} onClick={() => selectNode(null)} />
+      <IconButton
+        icon={<X size={14} />}
+        label={t('app.close')}
+        onClick={() => selectNode(session, null)}
+      />
     </div>
   );
 }

@@ -5,7 +5,6 @@ import { useT } from '../../shared/language/useT.ts';
 import type { LinkFault } from '../../../../model/protocol/WorldInput.ts';
 import { giveInput, giveTogether } from '../../../store/actions.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { sitesOfRun } from '../../../store/sites.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -21,6 +20,7 @@ import {
 } from '../../../../model/protocol/network/Partition.ts';
 import { nameSide } from '../../../../text/sentences/headline/nameSide.ts';
 import { ClientSides } from './ClientSides.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * A dialog for creating a network partition without a mouse, by selecting the nodes of one side
@@ -44,9 +44,10 @@ export function PartitionDialog() {
 }
 
 function PartitionForm() {
+  const session = useSession();
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const [side, setSide] = useState(() => new Set(selectionStore.getState().group));
+  const [side, setSide] = useState(() => new Set(selectionStore.get(session).group));
   const [isOneWay, setOneWay] = useState(false);
   const [chosen, setChosen] = useState<Readonly<Record<number, InstanceSide>>>({});
   const summary = useRun((run) => run.summary);
@@ -64,7 +65,7 @@ function PartitionForm() {
 
   async function onCut(): Promise<void> {
     openDialog(null);
-    await giveTogether(inputs);
+    await giveTogether(session, inputs);
   }
 
   return (
@@ -72,7 +73,7 @@ function PartitionForm() {
       <fieldset className={styles.side}>
         <legend>{t('faults.sideA')}</legend>
         {isLarge && <PartitionSide onChange={setSide} />}
-        {(isLarge ? [] : sitesOfRun()).map(({ number, nodes }) => (
+        {(isLarge ? [] : sitesOfRun(session)).map(({ number, nodes }) => (
           <label key={`site ${number}`} className={styles.node}>
             <input
               type="checkbox"
@@ -133,12 +134,13 @@ function FaultList() {
 }
 
 function FaultRow({ fault }: { readonly fault: LinkFault }) {
+  const session = useSession();
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const isLarge = useIsLargeCluster();
   const describe = (group: readonly number[]) =>
     isLarge
-      ? describeSide(t, group)
+      ? describeSide(session, t, group)
       : formatList(
           t,
           group.map((node) => cards[node]?.name ?? ''),
@@ -159,7 +161,7 @@ function FaultRow({ fault }: { readonly fault: LinkFault }) {
         {word}:{' '}
         {fault.ways === 'one' ? t('faults.cutOneWay', sides) : t('faults.cutBetween', sides)}
       </span>
-      <Button onClick={() => void giveInput({ type: 'link.heal', fault: fault.id })}>
+      <Button onClick={() => void giveInput(session, { type: 'link.heal', fault: fault.id })}>
         {t('faults.healOne')}
       </Button>
     </li>

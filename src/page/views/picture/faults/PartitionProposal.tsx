@@ -8,13 +8,15 @@ import {
   type ProposedPartition,
 } from '../../../store/partitionProposal.ts';
 import { formatList } from '../../../../text/i18n/translate.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { listenForKeys } from '../../../ui/listenForKeys.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { ClientSides } from './ClientSides.tsx';
 import styles from './PartitionProposal.module.css';
 import { describeSide } from './PartitionSide.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 /** This many names fit on two lines. */
 const NAMES_MAX = 16;
@@ -27,6 +29,7 @@ export function PartitionProposal() {
 }
 
 function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
+  const session = useSession();
   const t = useT();
   const confirm = useRef<HTMLButtonElement>(null);
   const cancel = useRef<HTMLButtonElement>(null);
@@ -34,15 +37,17 @@ function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
     const focused = document.activeElement;
     confirm.current?.focus({ preventScroll: true });
     const stopListening = listenForKeys(({ key, target }) => {
-      if (key === 'Escape') return cancelProposal;
-      return key === 'Enter' && target !== cancel.current ? confirmProposal : undefined;
+      if (key === 'Escape') return () => cancelProposal(session);
+      return key === 'Enter' && target !== cancel.current
+        ? () => confirmProposal(session)
+        : undefined;
     }, WITH_OWN_KEYS);
     return () => {
       stopListening();
       const hasLostFocus = document.activeElement === document.body;
       if (hasLostFocus && focused instanceof HTMLElement) focused.focus({ preventScroll: true });
     };
-  }, []);
+  }, [session]);
   const sideNames = proposal.sides.map((_, side) => t('faults.side', { number: side + 1 }));
   return (
     <section className={styles.proposal} aria-label={t('faults.proposal')}>
@@ -50,20 +55,24 @@ function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
         {proposal.sides.map((nodes, side) => (
           <Fragment key={side}>
             <dt>{sideNames[side]}</dt>
-            <dd>{listNodes(t, nodes)}</dd>
+            <dd>{listNodes(session, t, nodes)}</dd>
           </Fragment>
         ))}
       </dl>
-      <ClientSides sideNames={sideNames} clients={proposal.clients} onChange={setClientSide} />
+      <ClientSides
+        sideNames={sideNames}
+        clients={proposal.clients}
+        onChange={(instance, side) => setClientSide(session, instance, side)}
+      />
       <div className={styles.buttons}>
-        <Button ref={cancel} onClick={cancelProposal}>
+        <Button ref={cancel} onClick={() => cancelProposal(session)}>
           {t('faults.cancel')}
         </Button>
         <Button
           ref={confirm}
           look="strong"
-          whyNot={proposalInputs(proposal).length > 0 ? null : t('faults.needBoth')}
-          onClick={() => void confirmProposal()}
+          whyNot={proposalInputs(session, proposal).length > 0 ? null : t('faults.needBoth')}
+          onClick={() => void confirmProposal(session)}
         >
           {t('faults.doCut')}
         </Button>
@@ -72,7 +81,9 @@ function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
   );
 }
 
-function listNodes(t: T, nodes: readonly number[]): string {
+function listNodes(session: RunSession, t: T, nodes: readonly number[]): string {
   if (nodes.length === 0) return t('faults.noNodes');
-  return nodes.length > NAMES_MAX ? describeSide(t, nodes) : formatList(t, nodes.map(nameOf));
+  return nodes.length > NAMES_MAX
+    ? describeSide(session, t, nodes)
+    : formatList(t, nodes.map(namesOf(session)));
 }

@@ -7,11 +7,13 @@ import { resolveNodeList } from '../../../charts/large/findNodes.ts';
 import { presentNodes } from '../../../charts/presentNodes.ts';
 import { formatList } from '../../../../text/i18n/translate.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { largeClusterNow, useLargeCluster } from '../../shared/largeCluster/largeClusterNow.ts';
 import { siteOfGroup } from '../../shared/largeCluster/describeSite.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 import styles from './PartitionDialog.module.css';
 
 const NAMES_MAX = 4;
@@ -27,14 +29,15 @@ interface Choice {
  *   wrong partition
  */
 export function PartitionSide({ onChange }: { readonly onChange: (side: Set<number>) => void }) {
+  const session = useSession();
   const t = useT();
   const cluster = useLargeCluster();
-  const [group] = useState(() => selectionStore.getState().group);
+  const [group] = useState(() => selectionStore.get(session).group);
   const [choice, setChoice] = useState<Choice>({ ticked: [0], names: '' });
   if (cluster === null) return null;
   const sites = cluster.by === 'none' ? [] : cluster.sites;
   const parts = [
-    { name: t('large.theSelection', { names: describeSide(t, group) }), nodes: group },
+    { name: t('large.theSelection', { names: describeSide(session, t, group) }), nodes: group },
     ...sites.map((site) => ({ name: siteName(t, cluster, site), nodes: site.nodes })),
   ];
   const read = ({ ticked, names }: Choice) => {
@@ -87,10 +90,10 @@ export function PartitionSide({ onChange }: { readonly onChange: (side: Set<numb
 }
 
 /** Describes a group of nodes in a large cluster by its site, a few names or a count. */
-export function describeSide(t: T, group: readonly number[]): string {
-  const cluster = largeClusterNow();
+export function describeSide(session: RunSession, t: T, group: readonly number[]): string {
+  const cluster = largeClusterNow(session);
   const site = cluster && siteOfGroup(cluster, group);
   if (cluster !== null && site !== null) return siteName(t, cluster, site);
   if (group.length > NAMES_MAX) return t('headline.nodes', { count: group.length });
-  return formatList(t, group.map(nameOf));
+  return formatList(t, group.map(namesOf(session)));
 }

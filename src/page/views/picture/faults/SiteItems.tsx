@@ -4,11 +4,11 @@ import { formatList } from '../../../../text/i18n/translate.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { useNodeFacts } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { planFault, runFault } from '../../../store/runFault.ts';
 import { SITE_ACTIONS, sitesOfRun, type Site } from '../../../store/sites.ts';
 import { DropItem, DropRule } from '../../../ui/DropMenu.tsx';
 import { IsolateItem } from './IsolateItem.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const NOTE_CHARS = 24;
 
@@ -21,13 +21,15 @@ interface SiteItemsProps {
 
 /** Menu items to power off, power on or isolate a whole site in one action. */
 export function SiteItems({ menu }: SiteItemsProps) {
+  const session = useSession();
   useRun((run) => run.summary?.faults);
   useNodeFacts();
-  const sites = sitesOfRun();
+  const sites = sitesOfRun(session);
   if (typeof menu !== 'string') {
     const site = sites.find(({ number }) => number === menu.site);
-    const power = site && planFault('powerOn', site.nodes).canAct ? 'powerOn' : 'powerCut';
-    const canCutToo = site && power === 'powerOn' && planFault('powerCut', site.nodes).canAct;
+    const power = site && planFault(session, 'powerOn', site.nodes).canAct ? 'powerOn' : 'powerCut';
+    const canCutToo =
+      site && power === 'powerOn' && planFault(session, 'powerCut', site.nodes).canAct;
     return (
       site && (
         <>
@@ -44,7 +46,7 @@ export function SiteItems({ menu }: SiteItemsProps) {
       {sites.map((site) => (
         <Fragment key={site.number}>
           {actions
-            .filter((action) => planFault(action, site.nodes).canAct)
+            .filter((action) => planFault(session, action, site.nodes).canAct)
             .map((action) => (
               <SiteItem key={action} site={site} action={action} isAtOnce={menu === 'partition'} />
             ))}
@@ -63,9 +65,10 @@ interface SiteItemProps {
 }
 
 function SiteItem({ site, action, isAtOnce = false }: SiteItemProps) {
+  const session = useSession();
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes);
-  const plan = planFault(action, site.nodes);
+  const plan = planFault(session, action, site.nodes);
   const names = site.nodes.map((node) => nameAt(cards, node));
   const note = shorten(formatList(t, names), NOTE_CHARS);
   const label = t(`runs.siteAction_${action}`, { site: site.number });
@@ -78,7 +81,7 @@ function SiteItem({ site, action, isAtOnce = false }: SiteItemProps) {
       leadsTo="main"
       note={note}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
-      onSelect={() => void runFault(action, site.nodes)}
+      onSelect={() => void runFault(session, action, site.nodes)}
     >
       {label}
     </DropItem>

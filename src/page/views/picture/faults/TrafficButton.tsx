@@ -2,12 +2,13 @@ import { DEFAULT_SETUP } from '../../../../model/formats/setup/defaultSetup.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { setWorkload } from '../../../store/actions.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Starts or stops a lab's simulated clients. It appears once the deployment can serve them. */
 export function TrafficButton() {
+  const session = useSession();
   const t = useT();
   const hasClients = useRun(({ summary }) => (summary?.clients.clients ?? 0) > 0);
   const isInService = useRun(({ summary }) => summary?.deployment.stage === 'inService');
@@ -18,7 +19,9 @@ export function TrafficButton() {
   return (
     <Button
       look="quiet"
-      onClick={() => void setWorkload({ ...workload, ...presentWorkload(), clients })}
+      onClick={() =>
+        void setWorkload(session, { ...workload, ...presentWorkload(session), clients })
+      }
     >
       {t(hasClients ? 'faults.stopTraffic' : 'faults.addTraffic')}
     </Button>

@@ -10,13 +10,14 @@ import { formatNames } from '../../../../text/sentences/headline/formatNames.ts'
 import { giveTogether } from '../../../store/actions.ts';
 import { serverOfRun } from '../../../store/chosenServer.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import { serversInUse } from '../../../store/nodeServers.ts';
-import { runStore } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { canRelaxRdbCheck, suggestedUpgrade } from '../../../store/upgradeOptions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 import styles from './PartitionDialog.module.css';
 
 /** A dialog that restarts the selected nodes as another server, or starts a rolling upgrade. */
@@ -36,14 +37,15 @@ export function UpgradeDialog() {
   );
 }
 
-function suggestedServer(): ServerName {
-  const run = runStore.getState();
+function suggestedServer(session: RunSession): ServerName {
+  const run = session.state;
   return suggestedUpgrade(serverOfRun(run), serversInUse(run));
 }
 
 function UpgradeForm() {
+  const session = useSession();
   const t = useT();
-  const [server, setServer] = useState(suggestedServer);
+  const [server, setServer] = useState(() => suggestedServer(session));
   return (
     <>
       <fieldset className={`${styles.side} ${styles.servers}`}>
@@ -67,11 +69,12 @@ function UpgradeForm() {
 }
 
 function RestartSection({ server }: { readonly server: ServerName }) {
+  const session = useSession();
   const t = useT();
   const group = useSelection((selection) => selection.group);
   const [deletesData, setDeletesData] = useState(false);
   const [repairs, setRepairs] = useState(false);
-  const names = formatNames(group, nameOf, t) || t('faults.selection');
+  const names = formatNames(group, namesOf(session), t) || t('faults.selection');
   const whyNot = group.length === 0 ? t('notices.whyNot_nothingSelected') : null;
   const inputs = group.map((node): WorldInput => ({
     type: 'node.restart',
@@ -87,7 +90,7 @@ function RestartSection({ server }: { readonly server: ServerName }) {
       <Option text={t('faults.deleteData')} isOn={deletesData} onChange={setDeletesData} />
       <Option text={t('faults.repairConfig')} isOn={repairs} onChange={setRepairs} />
       <div className={styles.foot}>
-        <Button whyNot={whyNot} onClick={() => apply(inputs)}>
+        <Button whyNot={whyNot} onClick={() => apply(session, inputs)}>
           {t('faults.restartAs', { names, server: SERVER_LABELS[server] })}
         </Button>
       </div>
@@ -98,6 +101,7 @@ function RestartSection({ server }: { readonly server: ServerName }) {
 const RELAXED = '--rdb-version-check relaxed';
 
 function RolloutSection({ server }: { readonly server: ServerName }) {
+  const session = useSession();
   const t = useT();
   const [failsOver, setFailsOver] = useState(true);
   const [isRelaxed, setRelaxed] = useState(false);
@@ -116,7 +120,7 @@ function RolloutSection({ server }: { readonly server: ServerName }) {
         />
       )}
       <div className={styles.foot}>
-        <Button look="strong" onClick={() => apply([input])}>
+        <Button look="strong" onClick={() => apply(session, [input])}>
           {t('faults.startUpgrade', { server: SERVER_LABELS[server] })}
         </Button>
       </div>
@@ -139,7 +143,7 @@ function Option({ text, isOn, onChange }: OptionProps) {
   );
 }
 
-function apply(inputs: readonly WorldInput[]): void {
+function apply(session: RunSession, inputs: readonly WorldInput[]): void {
   openDialog(null);
-  void giveTogether(inputs);
+  void giveTogether(session, inputs);
 }

@@ -10,6 +10,7 @@ import { NodeButton } from './NodeButton.tsx';
 import styles from './NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Maximum number of abnormal nodes that get a button. The arrow keys reach the others. */
 const LISTED_MAX = 20;
@@ -20,6 +21,7 @@ const LISTED_MAX = 20;
  * stop.
  */
 export function ExceptionButtons({ view }: { readonly view: LargeView }) {
+  const session = useSession();
   const t = useT();
   const status = useClusterStatus();
   const selected = useSelection((selection) => selection.node);
@@ -33,7 +35,7 @@ export function ExceptionButtons({ view }: { readonly view: LargeView }) {
     const step = direction === 'right' || direction === 'down' ? 1 : -1;
     const exception = event.shiftKey ? null : nextException(exceptions, current, step);
     const next = exception ?? neighbour(view.places, current, direction);
-    if (next !== null) chooseNode(next);
+    if (next !== null) chooseNode(session, next);
   }
 
   // Sort the buttons by node index to keep their order stable, because a button loses the focus if

@@ -23,6 +23,7 @@ import {
 } from './dragGestures.ts';
 import { chooseNode } from './chooseNode.ts';
 import type { MoveCamera } from './useCamera.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /**
  * The layout, camera view and drawing state that gestures operate on. It changes with every camera
@@ -44,9 +45,14 @@ type Pointer = PointerEvent<HTMLElement>;
  * small cluster. When the view is zoomed in, a drag pans instead, and Shift-drag draws the lasso.
  */
 export class LargeGestures {
+  readonly #session: RunSession;
   readonly #down = new Map<number, Point>();
   #drag: Drag | null = null;
   #isPanning = false;
+
+  constructor(session: RunSession) {
+    this.#session = session;
+  }
 
   onDown({ interaction, view, showTip }: GestureContext, event: Pointer): void {
     if (event.button !== 0) return;
@@ -64,7 +70,7 @@ export class LargeGestures {
     const at = pointOf(event);
     const before = this.#down.get(event.pointerId);
     const drag = this.#drag;
-    if (before === undefined) return hover(ground, at);
+    if (before === undefined) return hover(this.#session, ground, at);
     this.#down.set(event.pointerId, at);
     const [, other] = [...this.#down].find(([id]) => id !== event.pointerId) ?? [];
     if (other !== undefined) {
@@ -88,19 +94,20 @@ export class LargeGestures {
     this.#down.delete(event.pointerId);
     this.#drag = null;
     if (drag === null || this.#isPanning) return;
-    if (interaction.stroke !== null || drag.fault !== null) return endDrag(interaction, view, drag);
-    const status = clusterStatusNow();
+    if (interaction.stroke !== null || drag.fault !== null)
+      return endDrag(this.#session, interaction, view, drag);
+    const status = clusterStatusNow(this.#session);
     const isTap = event.pointerType === 'touch' && !view.hasNames && status !== null;
     const node = isTap ? tappedNode(view.places, status, at) : nodeAt(view, at);
-    chooseNode(node, event.shiftKey);
-    if (node !== null && !event.shiftKey) selectClickedNode(node);
+    chooseNode(this.#session, node, event.shiftKey);
+    if (node !== null && !event.shiftKey) selectClickedNode(this.#session, node);
   }
 
   onLeave({ interaction, showTip }: GestureContext, event: Pointer): void {
     this.#down.delete(event.pointerId);
     this.#drag = null;
     interaction.draw(null);
-    hoverNode(null);
+    hoverNode(this.#session, null);
     showTip(null);
   }
 }
@@ -112,6 +119,7 @@ export class LargeGestures {
  * @returns the link or fault under the pointer
  */
 export function menuTargetAt(
+  session: RunSession,
   { interaction, view }: GestureContext,
   event: MouseEvent<HTMLElement>,
 ): MenuTarget {
@@ -120,7 +128,7 @@ export function menuTargetAt(
   const at = pointOf(event);
   const fault = isByKey ? null : faultAt(interaction, view, at);
   const node = isByKey || fault !== null ? null : nodeAt(view, at);
-  if (node !== null && !selectionStore.getState().group.includes(node)) selectNode(node);
+  if (node !== null && !selectionStore.get(session).group.includes(node)) selectNode(session, node);
   return { fault, link: null };
 }
 
@@ -147,11 +155,15 @@ function faultAt(
     : null;
 }
 
-function hover({ interaction, view, showTip }: GestureContext, at: Point): void {
+function hover(
+  session: RunSession,
+  { interaction, view, showTip }: GestureContext,
+  at: Point,
+): void {
   const fault = faultAt(interaction, view, at);
   const node = fault === null ? nodeAt(view, at) : null;
   interaction.hover(fault);
-  if (node === selectionStore.getState().hoverNode) return;
-  hoverNode(node);
+  if (node === selectionStore.get(session).hoverNode) return;
+  hoverNode(session, node);
   showTip(node === null ? null : { ...at, node });
 }

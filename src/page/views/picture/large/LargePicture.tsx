@@ -6,7 +6,6 @@ import { useT, type T } from '../../shared/language/useT.ts';
 import { isRemoved, nameAt } from '../../../../model/protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
-import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useLargeCluster } from '../../shared/largeCluster/largeClusterNow.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
@@ -24,6 +23,8 @@ import { ShardDetail } from './ShardDetail.tsx';
 import { SiteHeads } from './SiteHeads.tsx';
 import { useCamera } from './useCamera.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
+import { useSelection } from '../../../store/selection.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The scale factor for text in presentation mode. */
 const PRESENTING_SCALE = 1.75;
@@ -39,11 +40,13 @@ const MATES_MAX = 12;
  */
 export function LargePicture() {
   const cluster = useLargeCluster();
-  const generation = useRun((run) => run.generation);
-  return cluster && <LargeField key={generation} cluster={cluster} />;
+  const visitId = useRun((run) => run.visitId);
+  return cluster && <LargeField key={visitId} cluster={cluster} />;
 }
 
 function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const field = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -57,17 +60,17 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
   const view = useMemo(() => viewOf(layout, camera, textScale), [layout, camera, textScale]);
   const interaction = useDotCanvas(canvas, cluster, view);
   // The dots need only each node's basic state. The packets are for the shards beside them.
-  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  const isNodeView = useSelection(({ seenBy }) => seenBy >= 0);
   const hasPackets = cluster.cards.length <= PACKETS_NODES_MAX;
   const packets = hasPackets || view.hasNames;
   useEffect(
-    () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets }),
-    [isNodeView, packets],
+    () => subscribeToSections(workspace, { slots: isNodeView, beliefs: isNodeView, packets }),
+    [workspace, isNodeView, packets],
   );
   const isDrawingPartition = useLayout((state) => state.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const [tip, showTip] = useState<TooltipTarget | null>(null);
-  const [hands] = useState(() => new LargeGestures());
+  const [hands] = useState(() => new LargeGestures(session));
   const ground = { layout, view, interaction, move, showTip };
 
   return (
@@ -84,7 +87,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
           onPointerUp={(event) => hands.onUp(ground, event)}
           onPointerCancel={(event) => hands.onLeave(ground, event)}
           onPointerLeave={(event) => hands.onLeave(ground, event)}
-          onContextMenu={(event) => setTarget(menuTargetAt(ground, event))}
+          onContextMenu={(event) => setTarget(menuTargetAt(session, ground, event))}
         >
           <canvas
             ref={canvas}

@@ -1,6 +1,6 @@
 import { hasShardColours, type LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { useLayout } from '../../../store/layout.ts';
+import { useSelection } from '../../../store/selection.ts';
 import styles from './Legend.module.css';
 
 const ACTUAL_STATES = ['serves', 'copy', 'waits', 'out', 'replaced', 'stuck', 'candidate'] as const;
@@ -17,7 +17,7 @@ const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
  */
 export function Legend({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
-  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
+  const isActualState = useSelection(({ seenBy }) => seenBy < 0);
   return (
     <ul className={styles.legend} aria-label={t('large.legend')}>
       {(isActualState ? ACTUAL_STATES : BELIEFS).map((look) => (

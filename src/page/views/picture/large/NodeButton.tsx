@@ -2,10 +2,10 @@ import type { KeyboardEvent } from 'react';
 import type { NodePoint } from '../../../charts/hitTest.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { describeNode } from '../describeNode.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './NodeButtons.module.css';
 
 interface NodeButtonProps {
@@ -18,6 +18,7 @@ interface NodeButtonProps {
 }
 
 export function NodeButton({ place, radius, isCurrent, note, onKeyDown }: NodeButtonProps) {
+  const session = useSession();
   const t = useT();
   const { index, x, y } = place;
   const cards = useRun((run) => run.summary?.nodes) ?? [];
@@ -38,12 +39,12 @@ export function NodeButton({ place, radius, isCurrent, note, onKeyDown }: NodeBu
         aria-pressed={isSelected}
         onKeyDown={onKeyDown}
         onFocus={(event) => {
-          if (event.currentTarget.matches(':focus-visible')) selectNode(index);
+          if (event.currentTarget.matches(':focus-visible')) selectNode(session, index);
         }}
-        onClick={(event) => event.detail === 0 && selectNode(index)}
+        onClick={(event) => event.detail === 0 && selectNode(session, index)}
       >
         <span className="visually-hidden">
-          {describeNode(t, index, facts, cards)}
+          {describeNode(session, t, index, facts, cards)}
           {note && `, ${note}`}
         </span>
       </button>

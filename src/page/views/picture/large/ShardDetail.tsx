@@ -2,20 +2,19 @@ import { failoversOf } from '../../../../model/protocol/failover/episodeSources.
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { membersOf } from '../../../charts/large/shardMembers.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { useLayout } from '../../../store/layout.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
 import styles from './LargePicture.module.css';
 import { describeNodes, describeShard } from './detailWords.ts';
-import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../../analysis/runs/headline/currentFailover.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Describes the status of the selected node's shard, or else of the latest failover's shard. */
 export function ShardDetail({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
   const status = useClusterStatus();
   const group = useSelection((selection) => selection.group);
-  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
+  const isActualState = useSelection(({ seenBy }) => seenBy < 0);
   const failed = useRun(({ summary }) => currentFailover(failoversOf(summary))?.master);
   const [selected = failed] = group;
   if (status === null || selected === undefined)

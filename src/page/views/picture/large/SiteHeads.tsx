@@ -3,13 +3,12 @@ import type { LargeView } from '../../../charts/large/camera.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { textEm } from '../../../../model/base/textEm.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { useLayout } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectGroup, useSelection } from '../../../store/selection.ts';
 import { SMALL_TEXT_PX, useTextScale } from '../../../ui/textScale.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
 import { describeSite, siteOfGroup } from '../../shared/largeCluster/describeSite.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './LargePicture.module.css';
 
 /** Minimum visible width of a site, in px, for its name to be shown. */
@@ -32,12 +31,13 @@ export function SiteHeads({
   readonly cluster: LargeCluster;
   readonly view: LargeView;
 }) {
+  const session = useSession();
   const t = useT();
   const frame = useRef<HTMLDivElement>(null);
   const scale = useTextScale(frame);
   const status = useClusterStatus();
   const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
-  const isActualState = useLayout(({ seenBy }) => seenBy < 0);
+  const isActualState = useSelection(({ seenBy }) => seenBy < 0);
   const faults = useRun(({ summary }) => summary?.faults) ?? [];
   const second = useRun(({ summary }) =>
     summary?.faults.length ? Math.floor(summary.nowUs / 1_000_000) : 0,
@@ -61,7 +61,7 @@ export function SiteHeads({
             title={t('large.selectSite')}
             aria-label={note ? `${name} ${note.text}` : name}
             aria-pressed={chosen === site}
-            onClick={() => selectGroup(site.nodes)}
+            onClick={() => selectGroup(session, site.nodes)}
           >
             <b>{fits(name) && name}</b>{' '}
             <span data-tone={note?.tone}>{note && [note.text, note.short].find(fits)}</span>

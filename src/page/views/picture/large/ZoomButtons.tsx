@@ -4,6 +4,7 @@ import { useT } from '../../shared/language/useT.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import type { GestureContext } from './LargeGestures.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './LargePicture.module.css';
 
 const STEP = 2;
@@ -16,10 +17,11 @@ export function ZoomButtons({
   readonly ground: GestureContext;
   readonly camera: Camera;
 }) {
+  const session = useSession();
   const t = useT();
   const { layout, view, move } = ground;
   const zoom = (factor: number): void => {
-    const { node } = selectionStore.getState();
+    const { node } = selectionStore.get(session);
     const middle = { x: view.width / 2, y: view.height / 2 };
     const at = view.inView.find(({ index }) => index === node) ?? middle;
     move((now) => zoomAt(layout, now, at, factor));

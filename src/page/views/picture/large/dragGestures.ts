@@ -8,6 +8,7 @@ import { layoutStore } from '../../../store/layout.ts';
 import { endStroke } from '../gestures.ts';
 import { HANDLE_RADIUS } from './drawPartitions.ts';
 import type { CanvasInteraction } from './CanvasInteraction.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 export interface TooltipTarget {
   readonly x: number;
@@ -59,11 +60,17 @@ function movePartitionLine(interaction: CanvasInteraction, fault: number, at: Po
   interaction.draw({ kind: 'wall', points });
 }
 
-export function endDrag(interaction: CanvasInteraction, layout: LargeView, drag: Drag): void {
+export function endDrag(
+  session: RunSession,
+  interaction: CanvasInteraction,
+  layout: LargeView,
+  drag: Drag,
+): void {
   const { stroke } = interaction;
   interaction.draw(null);
-  if (drag.fault !== null) return endOnPartitionLine(interaction, layout, drag.fault, stroke);
-  if (stroke) endStroke(layout.places, stroke);
+  if (drag.fault !== null)
+    return endOnPartitionLine(session, interaction, layout, drag.fault, stroke);
+  if (stroke) endStroke(session, layout.places, stroke);
 }
 
 /**
@@ -71,6 +78,7 @@ export function endDrag(interaction: CanvasInteraction, layout: LargeView, drag:
  * a new one.
  */
 function endOnPartitionLine(
+  session: RunSession,
   interaction: CanvasInteraction,
   layout: LargeView,
   fault: number,
@@ -79,12 +87,12 @@ function endOnPartitionLine(
   const drawn = interaction.partitionLines.find((one) => one.fault.id === fault);
   const [a, b] = stroke?.points ?? [];
   if (!stroke || !a || !b || drawn?.fault.kind !== 'cut') {
-    void giveInput({ type: 'link.heal', fault });
+    void giveInput(session, { type: 'link.heal', fault });
     return;
   }
   const { left, right } = sidesOfLine(layout.places, a, b);
   const heal = { type: 'link.heal', fault } as const;
-  if (left.length === 0 || right.length === 0) return void giveInput(heal);
+  if (left.length === 0 || right.length === 0) return void giveInput(session, heal);
   const { ways, clients, fromInstances, toInstances } = drawn.fault;
   const instances = {
     ...(fromInstances && { fromInstances }),
@@ -92,5 +100,5 @@ function endOnPartitionLine(
   };
   const isSame = left.includes(drawn.fault.from[0] ?? -1);
   const [from, to] = isSame ? [left, right] : [right, left];
-  void giveTogether([heal, { type: 'link.cut', from, to, ways, clients, ...instances }]);
+  void giveTogether(session, [heal, { type: 'link.cut', from, to, ways, clients, ...instances }]);
 }

@@ -9,6 +9,7 @@ import {
 import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { EMBEDDING } from '../../../store/embedding.ts';
 import { selectionStore } from '../../../store/selection.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 export type MoveCamera = (move: (camera: Camera) => Camera) => void;
 
@@ -23,6 +24,7 @@ export function useCamera(
   layout: LargeLayout,
   field: RefObject<HTMLElement | null>,
 ): readonly [Camera, MoveCamera] {
+  const session = useSession();
   const [wanted, setWanted] = useState(WHOLE);
   const move = useCallback<MoveCamera>(
     (to) => setWanted((previous) => to(bounded(layout, previous))),
@@ -42,13 +44,13 @@ export function useCamera(
       move((camera) => zoomAt(layout, camera, at, factor));
     };
     element?.addEventListener('wheel', onWheel, { passive: false });
-    const stop = selectionStore.subscribe(({ node }, previous) => {
+    const stop = selectionStore.subscribe(session, ({ node }, previous) => {
       if (node !== null && node !== previous.node) move((now) => bringIntoView(layout, now, node));
     });
     return () => {
       element?.removeEventListener('wheel', onWheel);
       stop();
     };
-  }, [field, layout, move]);
+  }, [session, field, layout, move]);
   return [useMemo(() => bounded(layout, wanted), [layout, wanted]), move];
 }

@@ -4,9 +4,7 @@ import { FrameHeader, type FrameView } from '../../../../model/protocol/Frame.ts
 import type { LargeView } from '../../../charts/large/camera.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { layoutLargePartitionLines } from '../../../charts/large/largePartitionLines.ts';
-import { layoutStore } from '../../../store/layout.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
-import { runStore } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { painters } from '../../../ui/painters.ts';
@@ -18,6 +16,7 @@ import { DotLayer } from './DotLayer.ts';
 import { drawLargeCluster } from './drawLargeCluster.ts';
 import { nodesBeyondPartition } from './drawPartitionPreview.ts';
 import type { DrawnPartition, LargeScene } from './LargeScene.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** Draws a large cluster on a canvas. The dots are not animated, so it draws only after a change. */
 export function useDotCanvas(
@@ -25,16 +24,18 @@ export function useDotCanvas(
   cluster: LargeCluster,
   layout: LargeView,
 ): CanvasInteraction {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [interaction] = useState(() => new CanvasInteraction());
   useEffect(() => {
     const keepLines = memoizeLast<readonly DrawnPartition[]>();
     const keepDrawing = memoizeLast<void>();
     const dots = new DotLayer();
-    return onFrame((frame, _timeMs, serial) => {
+    return onFrame(workspace, (frame, _timeMs, serial) => {
       const element = canvas.current;
-      const faults = runStore.getState().summary?.reachability.faults;
-      const status = clusterStatusNow();
+      const faults = session.state.summary?.reachability.faults;
+      const status = clusterStatusNow(session);
       if (!element || !frame || !faults || layout.width === 0) return;
       if (status?.marks.length !== cluster.cards.length) return;
       const partitionLines = keepLines([faults], () =>
@@ -44,8 +45,8 @@ export function useDotCanvas(
       );
       interaction.showLines(partitionLines);
       const { stroke, hoveredFault } = interaction;
-      const { seenBy } = layoutStore.getState();
-      const { group, hoverNode: hovered } = selectionStore.getState();
+      const { seenBy } = selectionStore.get(session);
+      const { group, hoverNode: hovered } = selectionStore.get(session);
       const shown = { status, partitionLines, stroke, hoveredFault, hovered, seenBy };
       // The status does not cover one node's view, which may change with every frame.
       const others = [group, palette(), devicePixelRatio, seenBy >= 0 && serial];
@@ -56,7 +57,7 @@ export function useDotCanvas(
         paint(element, dots, { ...shown, t, cluster, layout, frame, selected, lost, slotsSeen });
       });
     });
-  }, [canvas, cluster, layout, interaction, t]);
+  }, [workspace, session, canvas, cluster, layout, interaction, t]);
   return interaction;
 }
 

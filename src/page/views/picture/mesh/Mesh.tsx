@@ -6,24 +6,24 @@ import { MeshDrawing, type MeshDrawingProps } from './MeshDrawing.tsx';
 import { MeshLegend } from './MeshLegend.tsx';
 import type { MeshModel } from './MeshModel.ts';
 import { MeshSampler } from './MeshSampler.ts';
-import type { MeshSource } from './MeshSource.ts';
 import { countUndrawnCuts } from './arrangeMesh.ts';
 import { TONES } from './describeNews.ts';
 import { ALL_LINKS_MAX } from '../../../charts/mesh/layoutMesh.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface MeshProps extends Pick<MeshDrawingProps, 'selection' | 'handlers'> {
-  readonly source: MeshSource;
   /** Buttons at the end of the legend. */
   readonly controls?: ReactNode;
   readonly onModel?: (model: MeshModel | null) => void;
 }
 
 /** The nodes, their links and their messages, above the legend. It fills its parent, and follows its run. */
-export function Mesh({ source, selection, handlers, controls, onModel }: MeshProps): ReactNode {
+export function Mesh({ selection, handlers, controls, onModel }: MeshProps): ReactNode {
+  const session = useSession();
   const t = useT();
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
-  const sampler = useMemo(() => new MeshSampler(source), [source]);
+  const sampler = useMemo(() => new MeshSampler(session), [session]);
   const model = useSyncExternalStore(sampler.subscribe, sampler.model);
   const { messages, hiddenPerSecond, isTooFast, isLoading } = useSyncExternalStore(
     sampler.subscribe,

@@ -10,6 +10,7 @@ import { useFit } from '../cards/useFit.ts';
 import { Crown, StoppedMark } from '../NodeGlyphs.tsx';
 import styles from './Mesh.module.css';
 import type { MeshNode } from './MeshModel.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface MeshNodesProps {
   readonly nodes: readonly MeshNode[];
@@ -69,6 +70,7 @@ interface ItemProps extends FaceProps, Pick<MeshNodesProps, 'onSelect'> {
 
 /** A ring changes with every summary, and the other nodes are then not rendered again. */
 const Item = memo(function Item(props: ItemProps) {
+  const session = useSession();
   const { layout, at, isTabStop, isSelected, isHighlighted, onFocus, onSelect } = props;
   const { node, name, role, fault, ring, look, shard, isPaused, isSentinel, isSubject } =
     props.node;
@@ -80,7 +82,7 @@ const Item = memo(function Item(props: ItemProps) {
   return (
     <li
       className={styles.node}
-      style={{ ...styleOf(layout.boxes[at] as Box), ...hueOfShard(shard) }}
+      style={{ ...styleOf(layout.boxes[at] as Box), ...hueOfShard(session, shard) }}
       data-mesh-node={name}
       data-look={look}
       data-round={isSentinel || undefined}

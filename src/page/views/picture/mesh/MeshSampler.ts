@@ -8,12 +8,13 @@ import { preferSmoothMotion, requireSmoothMotion } from '../../../store/link/smo
 import { isMotionReduced } from '../../../store/settings.ts';
 import { shareUnchanged } from '../../../store/shareUnchanged.ts';
 import type { MeshModel } from './MeshModel.ts';
-import type { MeshSource } from './MeshSource.ts';
 import { MessageFeed, MESSAGES_SPEED_MAX } from '../cards/messages/MessageFeed.ts';
 import { isDropped } from './placeMessages.ts';
 import { readMesh } from './readMesh.ts';
 import { areApart } from './readSides.ts';
 import { showMessages, type ShownMessage } from './showMessages.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { readPlayback, readShownRun, subscribeToPicture } from '../cards/pictureState.ts';
 
 export interface MeshTraffic {
   readonly messages: readonly ShownMessage[];
@@ -81,16 +82,16 @@ export function trafficOf(
 }
 
 export class MeshSampler {
-  readonly #source: MeshSource;
+  readonly #session: RunSession;
   readonly #feed: MessageFeed;
   readonly #listeners = new Set<() => void>();
   #focus = NO_FOCUS;
   #model: MeshModel | null = null;
   #traffic = NO_TRAFFIC;
 
-  constructor(source: MeshSource) {
-    this.#source = source;
-    this.#feed = new MessageFeed(source, () => this.#update(false));
+  constructor(session: RunSession) {
+    this.#session = session;
+    this.#feed = new MessageFeed(session, () => this.#update(false));
   }
 
   readonly model = (): MeshModel | null => this.#model;
@@ -103,15 +104,15 @@ export class MeshSampler {
 
   /** Follows the run. Returns a function that stops. */
   start(): () => void {
-    const { frames, playback, subscribe } = this.#source;
+    const { frames, workspace } = this.#session;
     let serial = frames.serial;
     const stops = [
-      subscribe(() => this.#update(true)),
-      onTick(() => {
+      subscribeToPicture(this.#session, () => this.#update(true)),
+      onTick(workspace, () => {
         if (serial === frames.serial) return;
         serial = frames.serial;
         // A frame arrives after its summary if the worker had no free buffer.
-        this.#update(this.#model === null || !playback().isPlaying);
+        this.#update(this.#model === null || !readPlayback(this.#session).isPlaying);
       }),
     ];
     this.#update(true);
@@ -132,7 +133,7 @@ export class MeshSampler {
   }
 
   #sampleModel(): void {
-    const run = this.#source.read();
+    const run = readShownRun(this.#session);
     // The node counts differ briefly when another run is opened or a node is added.
     if (run === null || run.frame.nodes.length !== run.summary.nodes.length * NodeField.size)
       return;
@@ -140,9 +141,9 @@ export class MeshSampler {
   }
 
   #sampleTraffic(): void {
-    const { frames, playback, isInteractive } = this.#source;
+    const { frames, workspace } = this.#session;
     const nowUs = frames.latest?.header[FrameHeader.nowUs];
-    const { isPlaying, speed: wanted, isCovered } = playback();
+    const { isPlaying, speed: wanted, isCovered } = readPlayback(this.#session);
     if (this.#model === null || nowUs === undefined || (isPlaying && isCovered)) return;
     const speed = isPlaying ? wanted || Infinity : 0;
     const routineOf = routineNodes(this.#model, this.#focus);
@@ -151,9 +152,9 @@ export class MeshSampler {
     if (!isSame(this.#traffic, next)) this.#traffic = next;
     const moves = next.messages.some(({ stage }) => stage === 'moving' || stage === 'streak');
     // A large mesh shows news as whole arrows, which are too costly to repaint in every frame.
-    if (!isInteractive || !moves || routineOf.length === 0) return;
-    if (speed < 1) requireSmoothMotion();
-    else preferSmoothMotion();
+    if (!workspace.isInteractive || !moves || routineOf.length === 0) return;
+    if (speed < 1) requireSmoothMotion(workspace);
+    else preferSmoothMotion(workspace);
   }
 }
 

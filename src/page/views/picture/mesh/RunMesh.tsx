@@ -1,39 +1,36 @@
 import { useEffect, useMemo, type KeyboardEvent, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { cutsBetween } from '../../../../model/protocol/network/Reachability.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { announceMesh } from '../../../store/layout.ts';
 import { useHighlights } from '../../../store/lesson/highlights.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
-import { historyKeyOf, runStore, useRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
-import { OPEN_RUN } from '../cards/PictureSource.ts';
 import { SiteMenu } from '../faults/SiteMenu.tsx';
 import { WithSuspects } from '../cards/suspects/WithSuspects.tsx';
 import { Mesh } from './Mesh.tsx';
 import type { MeshHandlers } from './MeshDrawing.tsx';
 import {
   clearMeshSelection,
-  MESH_HANDLERS,
+  meshHandlersOf,
   selectedMessageStore,
   watchSelectedMessage,
 } from './meshSelection.ts';
-import type { MeshSource } from './MeshSource.ts';
 import { LinkPanel } from './panel/LinkPanel.tsx';
 import { MessagePanel } from './panel/MessagePanel.tsx';
 import { NodePanel } from './panel/NodePanel.tsx';
 import styles from './panel/Panel.module.css';
 import { useNewsClicker } from './panel/useNewsClicker.ts';
 import { setShownMesh, useShownMesh } from './shownMesh.ts';
-
-const OPEN_MESH: MeshSource = {
-  ...OPEN_RUN,
-  capture: (query) => askHost('messages.capture', query),
-  historyKey: () => historyKeyOf(runStore.getState()),
-};
+import type { RunSession } from '../../../store/session/session.ts';
+import {
+  useBound,
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../../store/session/context.ts';
 
 interface RunMeshProps {
   /** The contents of the panel while nothing is selected. Without them, the panel appears only for a selection. */
@@ -46,18 +43,20 @@ interface RunMeshProps {
 
 /** The mesh of the open run, beside the panel of the selected message, node or link. It fills its parent. */
 export function RunMesh({ children, pinned, controls }: RunMeshProps): ReactNode {
-  const generation = useRun((run) => run.generation);
+  const session = useSession();
+  const workspace = useWorkspace();
+  const visitId = useRun((run) => run.visitId);
   const node = useSelection((selection) => selection.node);
   const link = useSelection((selection) => selection.link);
-  const message = useStore(selectedMessageStore, (state) => state.message);
+  const message = useScopedStore(selectedMessageStore, (state) => state.message);
   const messageId = message?.id ?? null;
   const highlights = useHighlights();
   const selection = useMemo(
     () => ({ node, link, messageId, highlights }),
     [node, link, messageId, highlights],
   );
-  useEffect(() => subscribeToSections({ gossipOf: node ?? -1 }), [node]);
-  useEffect(watchSelectedMessage, []);
+  useEffect(() => subscribeToSections(workspace, { gossipOf: node ?? -1 }), [workspace, node]);
+  useEffect(() => watchSelectedMessage(session), [session]);
   useEffect(announceMesh, []);
   useNewsClicker();
   const handlers = useHandlers();
@@ -71,7 +70,7 @@ export function RunMesh({ children, pinned, controls }: RunMeshProps): ReactNode
     if (event.key !== 'Escape' || !details) return;
     event.preventDefault();
     event.stopPropagation();
-    clearMeshSelection();
+    clearMeshSelection(session);
   };
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only receives the keys of its controls
@@ -79,12 +78,12 @@ export function RunMesh({ children, pinned, controls }: RunMeshProps): ReactNode
       <div className={styles.both}>
         <WithSuspects hasOpinions>
           <Mesh
-            key={generation}
-            source={OPEN_MESH}
+            key={visitId}
+
             selection={selection}
             handlers={handlers}
             controls={!message && controls}
-            onModel={setShownMesh}
+            onModel={useBound(setShownMesh, session)}
           />
         </WithSuspects>
         {(details || children || pinned) && (
@@ -100,18 +99,26 @@ export function RunMesh({ children, pinned, controls }: RunMeshProps): ReactNode
 
 /** A lesson's steps cause and heal its faults, and a challenge allows only some of them. */
 function useHandlers(): MeshHandlers {
+  const session = useSession();
   const allows = useAllows();
   const isScripted = useLesson(isLessonOpen) && allows === undefined;
   const canHeal = !isScripted && offers(allows, 'link.heal');
   const hasMenus = !isScripted && offers(allows, 'link.cut');
   return useMemo(
-    () => ({ ...MESH_HANDLERS, ...(canHeal && { onHeal: heal }), ...(hasMenus && { SiteMenu }) }),
-    [canHeal, hasMenus],
+    () => ({
+      ...meshHandlersOf(session),
+      ...(canHeal && { onHeal: (sides) => heal(session, sides) }),
+      ...(hasMenus && { SiteMenu }),
+    }),
+    [session, canHeal, hasMenus],
   );
 }
 
-function heal(sides: readonly (readonly number[])[]): void {
-  const { summary } = runStore.getState();
+function heal(session: RunSession, sides: readonly (readonly number[])[]): void {
+  const { summary } = session.state;
   const faults = summary === null ? [] : cutsBetween(summary.reachability, sides);
-  void giveTogether(faults.map((fault) => ({ type: 'link.heal', fault })));
+  void giveTogether(
+    session,
+    faults.map((fault) => ({ type: 'link.heal', fault })),
+  );
 }

@@ -1,68 +1,77 @@
 /** What is selected in the open run's mesh. Its nodes and links use the page's selection, and a message replaces that. */
-import { createStore } from 'zustand/vanilla';
 import type { Capture, CapturedMessage } from '../../../../model/protocol/Capture.ts';
 import { requestOrNotify } from '../../../store/actions.ts';
-import { historyKeyOf, runStore } from '../../../store/run.ts';
+import { historyKeyOf } from '../../../store/run.ts';
 import { selectionStore, selectLink, selectNode } from '../../../store/selection.ts';
 import type { MeshHandlers } from './MeshDrawing.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { createRunStore, perRun } from '../../../store/session/scoped.ts';
 
-export const selectedMessageStore = createStore<{ readonly message: CapturedMessage | null }>()(
+export const selectedMessageStore = createRunStore<{ readonly message: CapturedMessage | null }>(
   () => ({ message: null }),
 );
 
-/** The history in which the message was selected. */
-let selectedIn = '';
-let isRewound = false;
+const chosenOf = perRun(() => ({
+  /** The history in which the message was selected. */
+  selectedIn: '',
+  isRewound: false,
+}));
 
 /** The selected message, unless the run has since been rewound to a time before it was sent. */
-export function reachedMessage(): CapturedMessage | null {
-  return isRewound ? null : selectedMessageStore.getState().message;
+export function reachedMessage(session: RunSession): CapturedMessage | null {
+  return chosenOf(session).isRewound ? null : selectedMessageStore.get(session).message;
 }
 
 /** Selecting a message pauses the run, so that the message stays on the screen. */
-export function selectMessage(message: CapturedMessage | null): void {
-  const { transport, isLive } = runStore.getState();
-  if (message !== null) selectNode(null);
-  selectedIn = historyKeyOf(runStore.getState());
-  isRewound = false;
-  selectedMessageStore.setState({ message });
+export function selectMessage(session: RunSession, message: CapturedMessage | null): void {
+  const chosen = chosenOf(session);
+  const { transport, isLive } = session.state;
+  if (message !== null) selectNode(session, null);
+  chosen.selectedIn = historyKeyOf(session.state);
+  chosen.isRewound = false;
+  selectedMessageStore.set(session, { message });
   if (message !== null && transport.playing && !isLive)
-    void requestOrNotify('transport.pause', null);
+    void requestOrNotify(session, 'transport.pause', null);
 }
 
 /** Drops the selected message if the run's history has changed, and no longer has that message. */
-export function dropAbandonedMessage({ messages }: Capture): void {
-  const { message } = selectedMessageStore.getState();
-  const isChanged = selectedIn !== historyKeyOf(runStore.getState());
-  if (isChanged && !messages.some(({ id }) => id === message?.id)) selectMessage(null);
+export function dropAbandonedMessage(session: RunSession, { messages }: Capture): void {
+  const { message } = selectedMessageStore.get(session);
+  const isChanged = chosenOf(session).selectedIn !== historyKeyOf(session.state);
+  if (isChanged && !messages.some(({ id }) => id === message?.id)) selectMessage(session, null);
 }
 
-export function clearMeshSelection(): void {
-  selectMessage(null);
-  selectNode(null);
+export function clearMeshSelection(session: RunSession): void {
+  selectMessage(session, null);
+  selectNode(session, null);
 }
 
-export const MESH_HANDLERS: MeshHandlers = {
-  onNode: (node) => selectNode(selectionStore.getState().node === node ? null : node),
-  onLink: selectLink,
-  onMessage: selectMessage,
-};
+export function meshHandlersOf(session: RunSession): MeshHandlers {
+  return {
+    onNode: (node) => selectNode(session, selectionStore.get(session).node === node ? null : node),
+    onLink: (link) => selectLink(session, link),
+    onMessage: (message) => selectMessage(session, message),
+  };
+}
 
 /** Drops the selected message when the user plays on or selects something else. Returns a function that stops. */
-export function watchSelectedMessage(): () => void {
+export function watchSelectedMessage(session: RunSession): () => void {
+  const chosen = chosenOf(session);
   const stops = [
     selectionStore.subscribe(
-      ({ node, link }) => (node !== null || link !== null) && selectMessage(null),
+      session,
+      ({ node, link }) => (node !== null || link !== null) && selectMessage(session, null),
     ),
-    runStore.subscribe(({ transport, generation }, before) => {
-      const isEarlier = transport.nowUs < (selectedMessageStore.getState().message?.sentUs ?? 0);
-      isRewound = isEarlier && (isRewound || transport.nowUs < before.transport.nowUs);
+    session.subscribe(({ transport }, before) => {
+      const isEarlier = transport.nowUs < (selectedMessageStore.get(session).message?.sentUs ?? 0);
+      chosen.isRewound =
+        isEarlier && (chosen.isRewound || transport.nowUs < before.transport.nowUs);
       const isResumed = transport.playing && !before.transport.playing && transport.legsLeft === 0;
-      if (isResumed || generation !== before.generation) selectMessage(null);
+      if (isResumed) selectMessage(session, null);
     }),
   ];
   return () => {
     stops.forEach((stop) => stop());
-    selectMessage(null);
+    selectMessage(session, null);
   };
 }

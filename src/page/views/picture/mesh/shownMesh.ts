@@ -1,14 +1,15 @@
 /** The model that the open run's mesh is drawing, for the contents of its panel. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { MeshModel } from './MeshModel.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { createRunStore } from '../../../store/session/scoped.ts';
+import { useScopedStore } from '../../../store/session/context.ts';
 
-const store = createStore<{ readonly model: MeshModel | null }>()(() => ({ model: null }));
+const store = createRunStore<{ readonly model: MeshModel | null }>(() => ({ model: null }));
 
-export function setShownMesh(model: MeshModel | null): void {
-  store.setState({ model });
+export function setShownMesh(session: RunSession, model: MeshModel | null): void {
+  store.set(session, { model });
 }
 
 export function useShownMesh<T>(select: (model: MeshModel | null) => T): T {
-  return useStore(store, ({ model }) => select(model));
+  return useScopedStore(store, ({ model }) => select(model));
 }

@@ -1,12 +1,10 @@
 import { useT } from '../../shared/language/useT.ts';
 import { FrameHeader, PacketField } from '../../../../model/protocol/Frame.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
-import { frames } from '../../../store/link/link.ts';
-import { runStore } from '../../../store/run.ts';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { nextPacketAt } from './nextPacketAt.ts';
 import { packetName } from './packetWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Names the next message to arrive while the run is paused. By default, only for screen readers. */
 export function NextPacket({
@@ -14,10 +12,11 @@ export function NextPacket({
 }: {
   readonly className?: string | undefined;
 }) {
+  const session = useSession();
   const t = useT();
   const read = (): string => {
-    const { summary, transport } = runStore.getState();
-    const frame = frames.latest;
+    const { summary, transport } = session.state;
+    const frame = session.frames.latest;
     if (frame === null || summary === null) return '';
     const isPlaying = transport.playing || frame.header[FrameHeader.playing] === 1;
     const at = nextPacketAt({ frame, isPlaying });
@@ -34,7 +33,7 @@ export function NextPacket({
   };
   return (
     <output className={className}>
-      <LiveText subscribe={onTick} read={read} />
+      <LiveText read={read} />
     </output>
   );
 }

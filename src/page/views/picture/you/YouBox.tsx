@@ -1,6 +1,5 @@
 import { CornerDownLeft, X } from 'lucide-react';
 import { useRef, type KeyboardEvent, type SyntheticEvent } from 'react';
-import { useStore } from 'zustand';
 import { commandText } from '../../../../model/formats/lessons/readableText.ts';
 import { readReply, type ReadReply } from '../../../../model/formats/lessons/readReply.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
@@ -9,6 +8,9 @@ import { clearYouBox, EXAMPLE_WRITE, youStore } from '../../../store/you/youBox.
 import { lazyPart } from '../../../ui/lazy.tsx';
 import styles from './YouBox.module.css';
 import { showConsole } from '../../../store/console/openConsole.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { perRun } from '../../../store/session/scoped.ts';
+import { useScopedStore, useSession } from '../../../store/session/context.ts';
 
 const sender = lazyPart(() => import('../../../store/you/sendLine.ts'));
 
@@ -56,9 +58,10 @@ export function YouBox({ last, width, canSend }: YouBoxProps) {
 }
 
 function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly isWide: boolean }) {
+  const session = useSession();
   const t = useT();
   const input = useRef<HTMLInputElement>(null);
-  const { draft, hasCommand } = useStore(youStore);
+  const { draft, hasCommand } = useScopedStore(youStore);
   const sent = hasCommand && draft === '' ? last : null;
   const reply = sent && readReply(sent);
   const short = shortenReply(t, reply, isWide);
@@ -71,7 +74,7 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
       data-sent={sent !== null || undefined}
       onSubmit={(event) => {
         event.preventDefault();
-        if (sent === null) void send(draft.trim() || EXAMPLE_WRITE);
+        if (sent === null) void send(session, draft.trim() || EXAMPLE_WRITE);
       }}
       {...OWN_EVENTS}
     >
@@ -86,8 +89,8 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
         autoCorrect="off"
         spellCheck={false}
         enterKeyHint="send"
-        onChange={({ target }) => youStore.setState({ draft: target.value })}
-        onKeyDown={onKeyDown}
+        onChange={({ target }) => youStore.set(session, { draft: target.value })}
+        onKeyDown={(event) => onKeyDown(session, event)}
       />
       {sent === null ? (
         <button
@@ -106,7 +109,7 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
           data-kind={reply?.kind}
           title={description}
           aria-label={t('you.open', { reply: short })}
-          onClick={({ detail }) => detail < 2 && showConsole()}
+          onClick={({ detail }) => detail < 2 && showConsole(session)}
         >
           {short}
         </button>
@@ -118,7 +121,7 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
           aria-label={t('you.clear')}
           onClick={({ detail }) => {
             // The second click of a double click on Send lands here.
-            if (detail < 2) clearYouBox();
+            if (detail < 2) clearYouBox(session);
             if (detail === 0) input.current?.focus();
           }}
         >
@@ -132,14 +135,15 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
   );
 }
 
-let isSending = false;
+const sendingOf = perRun(() => ({ isSending: false }));
 
-async function send(line: string): Promise<void> {
-  if (isSending) return;
-  isSending = true;
+async function send(session: RunSession, line: string): Promise<void> {
+  const sending = sendingOf(session);
+  if (sending.isSending) return;
+  sending.isSending = true;
   await sender.fetch();
-  await sender.now()?.sendLine(line);
-  isSending = false;
+  await sender.now()?.sendLine(session, line);
+  sending.isSending = false;
 }
 
 /** The picture would start a gesture, change its selection or open its menu. */
@@ -147,15 +151,15 @@ function keepFromPicture(event: SyntheticEvent): void {
   event.stopPropagation();
 }
 
-function onKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
+function onKeyDown(session: RunSession, event: KeyboardEvent<HTMLInputElement>): void {
   if (!event.ctrlKey && !event.metaKey) keepFromPicture(event);
   // Safari ends a composition before it reports the key that confirmed it.
   const isComposing = event.nativeEvent.isComposing || event.keyCode === 229;
   if (event.key === 'Enter' && (isComposing || event.repeat)) event.preventDefault();
   if (event.key !== 'Escape' || isComposing) return;
-  const { draft, hasCommand } = youStore.getState();
-  if (draft !== '') youStore.setState({ draft: '' });
-  else if (hasCommand) clearYouBox();
+  const { draft, hasCommand } = youStore.get(session);
+  if (draft !== '') youStore.set(session, { draft: '' });
+  else if (hasCommand) clearYouBox(session);
   else event.currentTarget.blur();
 }
 

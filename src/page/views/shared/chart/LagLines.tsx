@@ -8,10 +8,10 @@ import {
 import { bucketRange, niceByteTop } from '../../../charts/series/layoutSeries.ts';
 import { LAG_STEP_US, LagField } from '../../../../model/protocol/LagSnapshot.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
-import { frames } from '../../../store/link/link.ts';
-import { runStore } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { lagSeries } from '../runData/lagSamples.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 import styles from './LagLines.module.css';
 
 export type LagUnit = 'ageUs' | 'bytes';
@@ -36,11 +36,13 @@ const SCALE_BYTES_MIN = 1_024;
 
 /** The recent lag of some replicas, on one scale. It is redrawn without rendering. */
 export function LagLines(props: LagLinesProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const { lines, unit, spanUs, widthPx, heightPx, topMin = 0, onScale } = props;
   const svg = useRef<SVGSVGElement>(null);
   const shape = [lines.map(({ node }) => node), unit, spanUs, widthPx, heightPx, topMin].join('/');
   const draw = useEffectEvent((toUs: number): void => {
-    const series = lines.map(({ node }) => readSamples(node, unit, toUs, spanUs));
+    const series = lines.map(({ node }) => readSamples(session, node, unit, toUs, spanUs));
     const peak = series.flat().reduce((most, { lag }) => (lag > most ? lag : most), 0);
     const top = unit === 'bytes' ? niceByteTop(peak, SCALE_BYTES_MIN) : lagScaleUs(peak);
     const lagMax = Math.max(top, topMin);
@@ -55,16 +57,16 @@ export function LagLines(props: LagLinesProps) {
   });
   useEffect(() => {
     let drawn = '';
-    return onTick(() => {
-      const { playing } = runStore.getState().transport;
+    return onTick(workspace, () => {
+      const { playing } = session.state.transport;
       const stepUs = playing ? REDRAW_US : LAG_STEP_US;
-      const toUs = Math.floor(runClock().nowUs / stepUs) * stepUs;
+      const toUs = Math.floor(runClock(session).nowUs / stepUs) * stepUs;
       // While the run is paused, a new frame may have the same time but belong to another branch.
-      const wanted = `${shape}/${toUs}/${playing ? '' : frames.serial}`;
+      const wanted = `${shape}/${toUs}/${playing ? '' : session.frames.serial}`;
       if (wanted !== drawn) draw(toUs);
       drawn = wanted;
     });
-  }, [shape]);
+  }, [workspace, session, shape]);
   return (
     <svg ref={svg} className={styles.lines} viewBox={`0 0 ${widthPx} ${heightPx}`} aria-hidden>
       {lines.map(({ node, style }) => (
@@ -79,12 +81,13 @@ export function LagLines(props: LagLinesProps) {
 }
 
 function readSamples(
+  session: RunSession,
   node: number,
   unit: LagUnit,
   nowUs: number,
   spanUs: number,
 ): readonly LagSample[] {
-  const series = lagSeries(node);
+  const series = lagSeries(session, node);
   if (series === undefined) return [];
   const [first, last] = bucketRange(series, { nowUs, spanUs });
   const samples: LagSample[] = [];

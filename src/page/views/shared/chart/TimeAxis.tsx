@@ -11,6 +11,7 @@ import { onTick } from '../../../store/link/frameLoop.ts';
 import { glide, stopGlide } from '../../../ui/glide.ts';
 import { setText } from '../../../ui/setText.ts';
 import { useSize } from '../../../ui/useSize.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './TimeAxis.module.css';
 
 interface TimeAxisProps {
@@ -39,6 +40,7 @@ type DrawTick = (element: HTMLElement, tick: PlacedTick) => void;
  * overlap.
  */
 export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: TimeAxisProps) {
+  const workspace = useWorkspace();
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
   const [fontPx, setFontPx] = useState(0);
@@ -58,8 +60,8 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
       drawn = stamp;
     };
     draw();
-    return isLive ? onTick(draw) : undefined;
-  }, [scale, isLive, hasGrid, width, fontPx]);
+    return isLive ? onTick(workspace, draw) : undefined;
+  }, [workspace, scale, isLive, hasGrid, width, fontPx]);
   useEffect(() => {
     const element = box.current;
     return () => element?.querySelectorAll<HTMLElement>('*').forEach(stopGlide);

@@ -1,14 +1,14 @@
 import type { CSSProperties } from 'react';
-import { runStore } from '../../../store/run.ts';
 import { markOf } from '../largeCluster/markOf.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** A style that sets `--hue` to the colour of a shard. */
-export function hueOfShard(shard: number): CSSProperties {
+export function hueOfShard(session: RunSession, shard: number): CSSProperties {
   return {
-    '--hue': shard < 0 ? 'var(--ink-2)' : `var(--shard-${markOf(shard).hue})`,
+    '--hue': shard < 0 ? 'var(--ink-2)' : `var(--shard-${markOf(session, shard).hue})`,
   } as CSSProperties;
 }
 
-export function hueOfNode(node: number): CSSProperties {
-  return hueOfShard(runStore.getState().summary?.nodes[node]?.originalShard ?? -1);
+export function hueOfNode(session: RunSession, node: number): CSSProperties {
+  return hueOfShard(session, session.state.summary?.nodes[node]?.originalShard ?? -1);
 }

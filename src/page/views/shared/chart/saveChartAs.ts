@@ -3,9 +3,9 @@ import type { Rows } from '../../../../model/base/csv.ts';
 import { download } from '../../../files/download.ts';
 import type { T } from '../language/useT.ts';
 import { notify } from '../../../store/notices.ts';
-import { runStore } from '../../../store/run.ts';
 import type { Picture } from '../../../ui/picture/Picture.ts';
 import { describeSimulation } from './describeSimulation.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 export type ChartForm = 'svg' | 'png' | 'csv';
 
@@ -30,13 +30,18 @@ export interface SavedChart {
   readonly draw?: ((fonts: string) => Picture) | undefined;
 }
 
-export async function saveChartAs(saved: SavedChart, form: ChartForm, t: T): Promise<void> {
+export async function saveChartAs(
+  session: RunSession,
+  saved: SavedChart,
+  form: ChartForm,
+  t: T,
+): Promise<void> {
   const { name, title, chart, rows, caption, draw } = saved;
   try {
     const { csvFile, chartImage, drawnImage } = await import('./chartFile.ts');
     if (chart.current === null) return;
-    const seed = runStore.getState().setup?.seed ?? 0;
-    const captionText = caption ?? `${title} · ${describeSimulation(t)}`;
+    const seed = session.state.setup?.seed ?? 0;
+    const captionText = caption ?? `${title} · ${describeSimulation(session, t)}`;
     const file =
       form === 'csv'
         ? csvFile(rows?.() ?? [])

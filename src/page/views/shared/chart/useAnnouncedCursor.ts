@@ -3,21 +3,22 @@ import type { RefObject } from 'react';
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import { formatClock } from '../../../../model/base/formatTime.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
-import { runStore } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * Reports the cursor's position to assistive technology without rendering on every frame. Each report
  * causes a layout, so a playing run reports only whole seconds until the slider has the focus.
  */
 export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): void {
+  const session = useSession();
+  const workspace = useWorkspace();
   useEffect(() => {
     let announced = '';
     let value = '';
-    return onFrame(() => {
-      const { cursorUs, headUs } = runClock();
-      const isRough =
-        runStore.getState().transport.playing && document.activeElement !== slider.current;
+    return onFrame(workspace, () => {
+      const { cursorUs, headUs } = runClock(session);
+      const isRough = session.state.transport.playing && document.activeElement !== slider.current;
       const stepUs = isRough ? SECOND_US : 100_000;
       const key = `${Math.floor(cursorUs / stepUs)}/${Math.floor(headUs / stepUs)}`;
       // React resets the value whenever it renders the input again.
@@ -28,5 +29,5 @@ export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): 
       ({ value } = slider.current);
       slider.current.setAttribute('aria-valuetext', formatClock(cursorUs));
     });
-  }, [slider]);
+  }, [workspace, session, slider]);
 }

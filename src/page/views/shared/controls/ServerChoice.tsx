@@ -3,9 +3,9 @@ import { useMemo } from 'react';
 import { useT } from '../language/useT.ts';
 import { holdsData, isRemoved } from '../../../../model/protocol/deployment.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { NodeSelect } from './NodeSelect.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './ServerChoice.module.css';
 
 /**
@@ -24,12 +24,18 @@ export function useShownServer(): number | null {
 }
 
 export function ServerChoice({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const label = t('stage.shownNode');
   return (
     <div className={styles.choice}>
       <span aria-hidden>{label}</span>
-      <NodeSelect label={label} cards={useServers()} node={node} onChoose={selectNode} />
+      <NodeSelect
+        label={label}
+        cards={useServers()}
+        node={node}
+        onChoose={(node) => selectNode(session, node)}
+      />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useId, useRef, useState, type ReactNode } from 'react';
 import { nextSummary } from '../../../store/nextSummary.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface SliderProps {
   readonly className: string | undefined;
@@ -18,6 +19,7 @@ interface SliderProps {
 
 /** A slider that applies its value when it is released, so that one drag is one input. */
 export function Slider(props: SliderProps) {
+  const session = useSession();
   const { className, name, help, stops, value, format, apply, children } = props;
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
@@ -27,7 +29,7 @@ export function Slider(props: SliderProps) {
   const onRelease = useEffectEvent(async (): Promise<void> => {
     const released = latest.current;
     const chosen = stops[released?.place ?? -1];
-    if (chosen !== undefined && (await apply(chosen)) === true) await nextSummary();
+    if (chosen !== undefined && (await apply(chosen)) === true) await nextSummary(session);
     setDraft((present) => (present === released ? null : present));
   });
   useEffect(() => {

@@ -2,6 +2,7 @@ import { EMBEDDING } from '../../../store/embedding.ts';
 import { isTrafficOpen, showSheetTab, useLayout } from '../../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Selects the buttons that open the Clients panel. */
 export const TRAFFIC_BUTTON = '[data-opens-traffic]';
@@ -14,6 +15,7 @@ interface TrafficButton {
 
 /** Returns the props of a button that toggles the Clients panel, or null if the page has no such panel. */
 export function useTrafficButton(): TrafficButton | null {
+  const session = useSession();
   const isNarrow = useIsNarrow();
   const isOpen = useLayout((layout) =>
     isNarrow ? layout.sheetTab === 'traffic' : isTrafficOpen(layout) && !layout.isPresenting,
@@ -22,6 +24,6 @@ export function useTrafficButton(): TrafficButton | null {
   return {
     'data-opens-traffic': true,
     'aria-expanded': isOpen,
-    onClick: () => showSheetTab(isOpen ? 'overview' : 'traffic'),
+    onClick: () => showSheetTab(session, isOpen ? 'overview' : 'traffic'),
   };
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { keySlot } from '../../../../model/base/keySlot.ts';
 import { useT } from '../language/useT.ts';
 import { hueOfShard } from '../chart/hueOf.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './KeyCalculator.module.css';
 
 export const EXAMPLE_KEY = 'user:1';
@@ -24,6 +25,7 @@ interface KeyCalculatorProps {
 
 /** Shows the steps from a key to its owner. */
 export function KeyCalculator({ text, slot, owner, onChange }: KeyCalculatorProps) {
+  const session = useSession();
   const t = useT();
   const { crc, hashed, hasTag } = keySlot(text ?? '');
   return (
@@ -52,7 +54,7 @@ export function KeyCalculator({ text, slot, owner, onChange }: KeyCalculatorProp
           {t('keyCalculator.slot', { slot })}
         </Step>
         <Step label={t('keyCalculator.owner')}>
-          <span className={styles.owner} style={hueOfShard(owner?.originalShard ?? -1)}>
+          <span className={styles.owner} style={hueOfShard(session, owner?.originalShard ?? -1)}>
             {owner?.name ?? t('keyCalculator.noOwner')}
           </span>
         </Step>

@@ -13,7 +13,6 @@ import type { CauseId } from '../../../../model/protocol/causes/causes.table.ts'
 import type { SentinelEvent } from '../../../../model/protocol/sentinel/events.table.ts';
 import { describeCause } from '../../../../text/sentences/diagnosis/describeCause.ts';
 import type { EndReason } from '../../../../model/protocol/supervisor/Supervision.ts';
-import { runStore } from '../../../store/run.ts';
 import {
   UNTIL_FREE_US,
   type TraceEvent,
@@ -22,6 +21,7 @@ import {
 import { SERVER_LABELS, type ServerName } from '../../../../model/protocol/servers/serverNames.ts';
 import type { ShardNamer } from './shardNamer.ts';
 import { nameSide } from '../../../../text/sentences/headline/nameSide.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
@@ -98,6 +98,7 @@ const VARIANTS: Readonly<
  * @param describeNodes describes one side of a link fault; defaults to listing every node by name
  */
 export function eventText(
+  session: RunSession,
   event: TraceEvent,
   nameOf: (node: number) => string,
   letterOf: ShardNamer,
@@ -132,7 +133,7 @@ export function eventText(
   const server = labelOfServer(event);
   if (event.kind === 'fault.rollout' && server !== undefined)
     return t('timeline.upgradeBegins', { ...params, server });
-  if (event.facts['by'] === 'supervisor') return supervisorText(event, params, t);
+  if (event.facts['by'] === 'supervisor') return supervisorText(session, event, params, t);
   if (isFaultKind(event.kind)) return translateKey(t, faultKey(event.kind, 'event'), params);
   return translateKey(t, eventKey(event.kind), params);
 }
@@ -157,8 +158,13 @@ function labelOfServer({ facts }: TraceEvent): string | undefined {
 }
 
 /** Describes a signal or a start. Without a supervisor, only a rollout or a stop has these. */
-function supervisorText({ kind, node }: TraceEvent, params: Params, t: T): string {
-  const name = runStore.getState().summary?.supervisor?.containers[node]?.supervisor ?? 'none';
+function supervisorText(
+  session: RunSession,
+  { kind, node }: TraceEvent,
+  params: Params,
+  t: T,
+): string {
+  const name = session.state.summary?.supervisor?.containers[node]?.supervisor ?? 'none';
   const action = kind.slice('fault.'.length) as 'kill' | 'shutdown' | 'restart';
   if (name === 'none') return translateKey(t, faultKey(kind, 'event'), params);
   return t(`timeline.supervisor_${action}`, {
@@ -225,8 +231,13 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
 }
 
 /** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
-export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
-  if (event.facts['by'] === 'supervisor') return eventText(event, nameOf, String, t);
+export function faultLabel(
+  session: RunSession,
+  event: TraceEvent,
+  nameOf: (node: number) => string,
+  t: T,
+): string {
+  if (event.facts['by'] === 'supervisor') return eventText(session, event, nameOf, String, t);
   const node =
     event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf, t);
   const server = labelOfServer(event);

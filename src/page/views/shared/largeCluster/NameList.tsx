@@ -1,6 +1,7 @@
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { useFirstRows } from '../controls/useFirstRows.tsx';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './Counts.module.css';
 
 const FIRST_NAMES = 12;
@@ -19,6 +20,7 @@ interface NameListProps {
  * selects the node. Renders nothing if there are none.
  */
 export function NameList({ title, nodes, isBad, noteOf }: NameListProps) {
+  const session = useSession();
   const nameOf = useNameOf();
   const selected = useSelection((selection) => selection.node);
   const { shown, more } = useFirstRows(nodes, FIRST_NAMES);
@@ -34,7 +36,7 @@ export function NameList({ title, nodes, isBad, noteOf }: NameListProps) {
           type="button"
           className={styles.name}
           aria-pressed={node === selected}
-          onClick={() => selectNode(node)}
+          onClick={() => selectNode(session, node)}
         >
           {nameOf(node)}
           {noteOf !== undefined && <small> {noteOf(node)}</small>}

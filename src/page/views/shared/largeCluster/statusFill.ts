@@ -1,8 +1,8 @@
 import type { ShardStatus } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark, type ShardMark } from '../../../charts/shardMark.ts';
-import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { patternFill } from '../../../ui/patternFill.ts';
 import { withAlpha } from '../../../ui/withAlpha.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 export type Fill = CanvasPattern | string;
 

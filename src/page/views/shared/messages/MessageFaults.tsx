@@ -9,12 +9,12 @@ import type {
 import type { Answer } from '../../../../model/protocol/messages.ts';
 import type { TimedInput } from '../../../../model/protocol/WorldInput.ts';
 import { requestOrNotify } from '../../../store/actions.ts';
-import { askHost } from '../../../store/link/link.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import { notify } from '../../../store/notices.ts';
-import { inputsOfBranch, runStore, useRun } from '../../../store/run.ts';
 import { seek } from '../../../store/time/seek.ts';
 import { Button } from '../../../ui/Button.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 import styles from './MessageFaults.module.css';
 
 const DELAYS_US = [10_000, 100_000, 1_000_000, 2_000_000, 5_000_000, 20_000_000];
@@ -54,9 +54,13 @@ export function useFaultChoices(message: CapturedMessage): FaultChoices {
 
 /** The buttons that delay or lose a message. */
 export function FaultButtons({ query }: Pick<FaultChoices, 'query'>): ReactNode {
+  const session = useSession();
   const t = useT();
   return query?.inputs.map((input) => (
-    <Button key={input.type} onClick={() => void addToHistory({ atUs: query.atUs, input })}>
+    <Button
+      key={input.type}
+      onClick={() => void addToHistory(session, { atUs: query.atUs, input })}
+    >
       {t(input.type === 'message.delay' ? 'messages.delay' : 'messages.lose')}
     </Button>
   ));
@@ -64,6 +68,7 @@ export function FaultButtons({ query }: Pick<FaultChoices, 'query'>): ReactNode 
 
 /** The outcomes of a delay and of a loss, from what-if simulations. */
 export function FaultOutcomes({ query, isLost, delayUs, setDelayUs }: FaultChoices): ReactNode {
+  const session = useSession();
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const preview = usePreview(query);
@@ -75,7 +80,7 @@ export function FaultOutcomes({ query, isLost, delayUs, setDelayUs }: FaultChoic
       <dl className={styles.outcomes} aria-live="polite">
         <div>
           <dt>{t('messages.unchanged')}</dt>
-          <dd>{outcomeText(preview, 0, t)}</dd>
+          <dd>{outcomeText(session, preview, 0, t)}</dd>
         </div>
         {query.inputs.map((input, at) => (
           <div key={input.type}>
@@ -95,7 +100,7 @@ export function FaultOutcomes({ query, isLost, delayUs, setDelayUs }: FaultChoic
                 </select>
               )}
             </dt>
-            <dd>{outcomeText(preview, at + 1, t)}</dd>
+            <dd>{outcomeText(session, preview, at + 1, t)}</dd>
           </div>
         ))}
       </dl>
@@ -105,25 +110,26 @@ export function FaultOutcomes({ query, isLost, delayUs, setDelayUs }: FaultChoic
 }
 
 function usePreview(query: PreviewQuery | null): Preview {
+  const session = useSession();
   const [result, setResult] = useState<{ query: PreviewQuery; answer: Preview } | null>(null);
   useEffect(() => {
     if (query === null) return undefined;
     let isWanted = true;
     const load = async (): Promise<void> => {
-      const answer = await askHost('messages.preview', query);
+      const answer = await session.ask('messages.preview', query);
       if (isWanted) setResult({ query, answer });
     };
     const timer = setTimeout(() => void load(), DEBOUNCE_MS);
     return () => {
       isWanted = false;
       clearTimeout(timer);
-      void askHost('messages.preview', null);
+      void session.ask('messages.preview', null);
     };
-  }, [query]);
+  }, [session, query]);
   return result?.query === query ? result.answer : null;
 }
 
-function outcomeText(preview: Preview, at: number, t: T): string {
+function outcomeText(session: RunSession, preview: Preview, at: number, t: T): string {
   if (preview === null) return t('messages.simulating');
   const outcome = preview.ok ? preview.value?.[at] : undefined;
   if (outcome === undefined)
@@ -134,13 +140,15 @@ function outcomeText(preview: Preview, at: number, t: T): string {
     );
   const { outageUs, isOutageOver, lost, atRisk, promoted } = outcome;
   const time = formatDuration(outageUs);
-  const { summary } = runStore.getState();
+  const { summary } = session.state;
   const hasClients = summary?.clients.clients !== 0 || summary.application !== undefined;
   const service = [
     outageUs === 0 && isOutageOver
       ? t(hasClients ? 'messages.noOutage' : 'messages.noClients')
       : t(isOutageOver ? 'messages.outage' : 'messages.outageOngoing', { time }),
-    ...(promoted.length > 0 ? [t('messages.promoted', { nodes: promoted.map(nameOf) })] : []),
+    ...(promoted.length > 0
+      ? [t('messages.promoted', { nodes: promoted.map(namesOf(session)) })]
+      : []),
   ];
   const writes = [
     t('messages.lost', { count: lost }),
@@ -150,14 +158,14 @@ function outcomeText(preview: Preview, at: number, t: T): string {
 }
 
 /** Adds an input to the past on a new branch, and returns to the time on screen, paused. */
-async function addToHistory(added: TimedInput): Promise<void> {
+async function addToHistory(session: RunSession, added: TimedInput): Promise<void> {
   const { atUs } = added;
-  const { nowUs } = runStore.getState().transport;
-  const inputs = [...inputsOfBranch().filter((one) => one.atUs >= atUs), added].toSorted(
+  const { nowUs } = session.state.transport;
+  const inputs = [...session.inputs.filter((one) => one.atUs >= atUs), added].toSorted(
     (a, b) => a.atUs - b.atUs,
   );
-  const answer = await requestOrNotify('run.again', { atUs, inputs });
+  const answer = await requestOrNotify(session, 'run.again', { atUs, inputs });
   if (!answer.ok) return;
   notify('branched', 'info');
-  seek(nowUs);
+  seek(session, nowUs);
 }

@@ -7,6 +7,7 @@ import { CLIENT_END } from '../../../../model/protocol/Frame.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { faultLabel } from '../labels/eventText.ts';
 import { eventName } from './causes.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 type NameOf = (node: number) => string;
 
@@ -38,9 +39,14 @@ export function deliveryText({ delivery, sentUs, endUs }: CapturedMessage, t: T)
 }
 
 /** The note that an event puts on its node's lifeline, or null if it has none. */
-export function noteText(event: TraceEvent, nameOf: NameOf, t: T): string | null {
+export function noteText(
+  session: RunSession,
+  event: TraceEvent,
+  nameOf: NameOf,
+  t: T,
+): string | null {
   const { kind, facts } = event;
-  if (kind.startsWith('fault.')) return faultLabel(event, nameOf, t);
+  if (kind.startsWith('fault.')) return faultLabel(session, event, nameOf, t);
   if (kind === 'node.pfail') return `PFAIL ${nameOf(Number(facts['subject']))}`;
   if (kind === 'failover.started')
     return t('messages.noteElection', { epoch: Number(facts['epoch']) });

@@ -4,6 +4,7 @@ import type { T } from '../language/useT.ts';
 import type { RunState } from '../../../store/run.ts';
 import type { FrameSections } from '../../../store/link/subscriptions.ts';
 import type { CommandRow } from '../../../ui/CommandBox.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /**
  * The names of all panels. A part of the page counts as a panel if its UI strings include a `tab`
@@ -33,7 +34,7 @@ export interface Panel {
   /** If set, the panel fills the screen on a phone instead of appearing below the picture. */
   readonly isTall?: true;
   /** Whether the panel applies to a run. Defaults to always. */
-  readonly isFor?: (run: RunState) => boolean;
+  readonly isFor?: (run: RunState, session: RunSession) => boolean;
   /**
    * The optional sections of the state snapshot that the simulation must send while the panel is
    * visible.
@@ -44,10 +45,10 @@ export interface Panel {
    * tab stop.
    */
   readonly hasControls?: boolean;
-  /** Called at page start to collect the history that the panel shows when it is opened later. */
-  readonly startSampling?: () => void;
+  /** Called at page start to collect the history that the panel shows when it is opened later. Later runs continue that. */
+  readonly startSampling?: (session: RunSession) => void;
   /** The panel's entries in the command palette, in addition to the entry that opens the panel. */
-  readonly commands?: (t: T) => readonly CommandRow[];
+  readonly commands?: (t: T, session: RunSession) => readonly CommandRow[];
   /** The shortcuts that apply while the panel has the focus, for the help dialog. */
   readonly keys?: (t: T) => KeyGroup;
 }

@@ -4,9 +4,9 @@ import { formatDuration } from '../../../../model/base/formatTime.ts';
 import type { ClusterFailover } from '../../../../model/protocol/failover/Failover.ts';
 import { DELAY_PARTS, dueUs, type Candidacy } from '../../../../model/protocol/failover/Race.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { useT } from '../language/useT.ts';
 import { describeAbsence, describeRace } from './describeRace.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './RaceChart.module.css';
 
 /** The candidates' delays on one time axis, each divided into its parts. */

@@ -8,7 +8,7 @@ import {
   nameCaller,
 } from '../../../../text/sentences/application/applicationWords.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Requests.module.css';
 
 const COLUMNS = ['time', 'caller', 'line', 'command', 'result'] as const;

@@ -2,13 +2,14 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useT } from '../language/useT.ts';
 import { describeBacklog } from '../../../../text/sentences/application/applicationWords.ts';
 import { chooseViolation, useViolation } from '../../../store/application/violations.ts';
-import { useRun } from '../../../store/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import styles from './Requests.module.css';
 import { RequestTable } from './RequestTable.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** The steps of one violation. */
 export function ViolationList() {
+  const session = useSession();
   const t = useT();
   const { violation, index, listed, count } = useViolation();
   if (violation === undefined) return null;
@@ -22,12 +23,12 @@ export function ViolationList() {
             <IconButton
               label={t('requests.previous')}
               icon={<ChevronLeft size="1.3em" />}
-              onClick={() => chooseViolation((index + listed - 1) % listed)}
+              onClick={() => chooseViolation(session, (index + listed - 1) % listed)}
             />
             <IconButton
               label={t('requests.next')}
               icon={<ChevronRight size="1.3em" />}
-              onClick={() => chooseViolation((index + 1) % listed)}
+              onClick={() => chooseViolation(session, (index + 1) % listed)}
             />
           </div>
         )}

@@ -6,10 +6,10 @@ import { createTimelineModel, roleValue } from '../../../charts/timeline/Timelin
 import type { TimelineModel } from '../../../charts/timeline/TimelineModel.ts';
 import type { NodeSummary, RunSummary } from '../../../../model/protocol/Summary.ts';
 import { topologyOf } from '../../../../model/formats/setup/countSetup.ts';
-import { inputsOfBranch, runStore } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { traceStore } from '../../../store/trace.ts';
 import type { TimedInput } from '../../../../model/protocol/WorldInput.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** Selects the rows of a large cluster: those of one node's shard, or those of the listed nodes. */
 type Focus = number | readonly number[] | null;
@@ -19,6 +19,7 @@ type Focus = number | readonly number[] | null;
  * only for the shard of the selected node.
  */
 export class FollowedModel {
+  readonly #session: RunSession;
   #model: TimelineModel | null = null;
   #builtFor = '';
   /**
@@ -26,10 +27,14 @@ export class FollowedModel {
    */
   #fed = 0;
 
+  constructor(session: RunSession) {
+    this.#session = session;
+  }
+
   /** Returns the up-to-date model, or null until a run is open. */
   read(focus: Focus): TimelineModel | null {
-    const { summary, generation } = runStore.getState();
-    const { list, epoch } = traceStore.getState();
+    const { summary } = this.#session.state;
+    const { list, epoch } = traceStore.get(this.#session);
     if (summary === null) return null;
     const { nodes, shards } = summary;
     const laned = lanedNodes(summary, focus)?.join();
@@ -38,10 +43,10 @@ export class FollowedModel {
       summary.slots !== undefined,
       ...nodes.map(({ originalShard, name }) => `${originalShard} ${name}`),
     ];
-    const wanted = [generation, epoch, nodes.length, shards.length, placed, laned].join('/');
+    const wanted = [epoch, nodes.length, shards.length, placed, laned].join('/');
     const known = list.dropped + list.events.length;
     if (this.#model === null || wanted !== this.#builtFor || known < this.#fed) {
-      this.#model = emptyModel(summary, focus);
+      this.#model = emptyModel(this.#session, summary, focus);
       this.#builtFor = wanted;
       this.#fed = list.dropped;
     }
@@ -60,16 +65,17 @@ export class FollowedModel {
 
 /** Creates a timeline model with a row (lane) for each node of a run, and no events. */
 export function emptyModel(
+  session: RunSession,
   summary: RunSummary,
-  focus: Focus = selectionStore.getState().node,
-  { setup, inputs } = { setup: runStore.getState().setup, inputs: inputsOfBranch() },
+  focus: Focus = selectionStore.get(session).node,
 ): TimelineModel {
+  const { setup } = session.state;
   const empty = createTimelineModel(
     summary,
     setup !== null && topologyOf(setup).start === 'strangers',
     lanedNodes(summary, focus),
   );
-  beginJoined(empty, summary.nodes, inputs);
+  beginJoined(empty, summary.nodes, session.inputs);
   return empty;
 }
 

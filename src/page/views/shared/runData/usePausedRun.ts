@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { requestOrNotify } from '../../../store/actions.ts';
-import { runStore, useRun } from '../../../store/run.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * Pauses the open run while a full-window view hides it, so that it does not slow down that view's
@@ -8,18 +9,18 @@ import { runStore, useRun } from '../../../store/run.ts';
  * replaced it.
  */
 export function usePausedRun(): void {
+  const session = useSession();
   const isPlaying = useRun((run) => run.transport.playing);
-  const pausedGeneration = useRef<number | null>(null);
+  const wasPaused = useRef<RunSession | null>(null);
   useEffect(() => {
     if (!isPlaying) return;
-    pausedGeneration.current = runStore.getState().generation;
-    void requestOrNotify('transport.pause', null);
-  }, [isPlaying]);
+    wasPaused.current = session;
+    void requestOrNotify(session, 'transport.pause', null);
+  }, [session, isPlaying]);
   useEffect(() => {
-    const paused = pausedGeneration;
+    const paused = wasPaused;
     return () => {
-      if (paused.current === runStore.getState().generation)
-        void requestOrNotify('transport.play', null);
+      if (paused.current === session) void requestOrNotify(session, 'transport.play', null);
     };
-  }, []);
+  }, [session]);
 }

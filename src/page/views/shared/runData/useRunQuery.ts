@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Requests } from '../../../../model/protocol/messages.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { pollRun } from '../../../store/pollRun.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 type QueryName = 'inspect.keys' | 'inspect.slotReport' | 'inspect.distribution' | 'terminal.files';
 
@@ -18,14 +18,16 @@ export function useRunQuery<Name extends QueryName>(
   name: Name,
   payload: Requests[Name][0],
 ): Requests[Name][1] | undefined {
+  const session = useSession();
   const [answer, setAnswer] = useState<Requests[Name][1]>();
   const json = JSON.stringify(payload);
   useEffect(() => {
     let startMs = 0;
     return pollRun(
+      session,
       () => {
         startMs = performance.now();
-        return askHost(name, JSON.parse(json) as Requests[Name][0]);
+        return session.ask(name, JSON.parse(json) as Requests[Name][0]);
       },
       (result) => {
         if (result.ok) setAnswer(result.value);
@@ -33,6 +35,6 @@ export function useRunQuery<Name extends QueryName>(
         return Math.max(PAUSE_MS_MIN, pauseMs);
       },
     );
-  }, [name, json]);
+  }, [session, name, json]);
   return answer;
 }

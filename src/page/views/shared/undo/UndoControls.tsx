@@ -1,22 +1,30 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import styles from './UndoControls.module.css';
-import { useStore } from 'zustand';
 import { ONE_SERVER_SETUP } from '../../../../model/formats/setup/sentinelSetup.ts';
 import { useT } from '../language/useT.ts';
 import { openNewRun } from '../../../store/chosenServer.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { historyKeyOf, useRun } from '../../../store/run.ts';
+import { historyKeyOf } from '../../../store/run.ts';
 import { undoStore } from '../../../store/undo/undo.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropItem } from '../../../ui/DropMenu.tsx';
 import { lastAction, undoCommands, type UndoCommand } from './undoCommands.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import {
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../../store/session/context.ts';
 
 function useUndoCommands(): ReturnType<typeof undoCommands> {
+  const session = useSession();
+  const workspace = useWorkspace();
   useRun(historyKeyOf);
-  useRun(() => lastAction()?.index);
+  useRun(() => lastAction(session)?.index);
   useLesson(isLessonOpen);
-  useStore(undoStore);
-  return undoCommands(useT());
+  useScopedStore(undoStore);
+  return undoCommands(workspace, useT());
 }
 
 /** Undo and Redo. They appear once the user has acted. */
@@ -47,6 +55,7 @@ export function UndoButtons() {
 
 /** Redo and the ways to start over, for the top bar's menu. */
 export function UndoItems() {
+  const workspace = useWorkspace();
   const t = useT();
   const [, ...commands] = useUndoCommands();
   if (commands.length === 0) return null;
@@ -57,15 +66,15 @@ export function UndoItems() {
           {name}
         </DropItem>
       ))}
-      <DropItem leadsTo="main" onSelect={openOneServer}>
+      <DropItem leadsTo="main" onSelect={() => openOneServer(workspace)}>
         {t('undo.oneServer')}
       </DropItem>
     </>
   );
 }
 
-function openOneServer(): void {
-  void openNewRun(ONE_SERVER_SETUP);
+function openOneServer(workspace: Workspace): void {
+  void openNewRun(workspace, ONE_SERVER_SETUP);
 }
 
 function propsOf({ name, whyNot, run }: UndoCommand) {

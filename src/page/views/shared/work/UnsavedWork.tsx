@@ -7,6 +7,7 @@ import { workStatusStore } from '../../../store/work/workStatus.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from '../../../ui/NoticeBar.module.css';
 import { useT } from '../language/useT.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * The notice that the browser has refused to store the user's work.
@@ -26,12 +27,15 @@ export function UnsavedWork({ children }: { readonly children?: ReactNode }) {
 
 /** The same notice for the latest run, question, comparison or test that the browser has refused to store. */
 export function UnsavedScreenNotice() {
+  const workspace = useWorkspace();
   const t = useT();
   const screen = useStore(unsavedScreensStore, (all) => all.findLast((one) => !one.isDismissed));
   if (screen === undefined) return null;
   return (
     <Notice text={t(`app.unsaved_${screen.kind}`)}>
-      <Button onClick={() => void exportUnsaved(screen)}>{t(`app.export_${screen.kind}`)}</Button>
+      <Button onClick={() => void exportUnsaved(workspace, screen)}>
+        {t(`app.export_${screen.kind}`)}
+      </Button>
       <Button onClick={dismissUnsaved}>{t('app.dismiss')}</Button>
     </Notice>
   );

@@ -5,7 +5,6 @@ import { isSentinel } from '../../../../model/protocol/deployment.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useConsole } from '../../../store/console/consoleLog.ts';
 import { setConfig } from '../../../store/console/setConfig.ts';
-import { useRun } from '../../../store/run.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { rankSetting } from '../../shared/labels/mainSettings.ts';
 import styles from './RowsTab.module.css';
@@ -13,6 +12,7 @@ import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
 import { KeepChange, type ConfigChange } from './KeepChange.tsx';
 import { StartupChange } from './StartupChange.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 interface Edit extends ConfigChange {
   readonly before: string;
@@ -23,6 +23,7 @@ interface Edit extends ConfigChange {
  * shows. An immutable directive needs a new run instead.
  */
 export function ConfigTab({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const [filter, setFilter] = useState('');
   const [edited, setEdited] = useState<string | null>(null);
@@ -42,7 +43,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const rows = all.filter((row) => row.join(' ').toLowerCase().includes(wanted));
   const isImmutable = (name: string): boolean => answer.immutable?.includes(name) === true;
   const change = (name: string, value: string, before: string): void => {
-    if (!isImmutable(name)) void setConfig(node, name, value);
+    if (!isImmutable(name)) void setConfig(session, node, name, value);
     setChanged({ node, name, value, before });
   };
   const own = changed?.node === node ? changed : null;

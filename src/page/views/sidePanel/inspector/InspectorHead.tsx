@@ -2,14 +2,16 @@ import { Eye, EyeOff, SquareTerminal } from 'lucide-react';
 import { useT } from '../../shared/language/useT.ts';
 import { isSentinel, holdsData } from '../../../../model/protocol/deployment.ts';
 import { SERVER_LABELS } from '../../../../model/protocol/servers/serverNames.ts';
-import { ACTUAL_STATE, openViewOf, useViewedNode } from '../../../store/layout.ts';
+import { openViewOf, useViewedNode } from '../../../store/layout.ts';
 import { roleOf, shapeOf, useFactsOf } from '../../../store/nodeFacts.ts';
 import { shownServer } from '../../../store/nodeServers.ts';
 import { openConsole } from '../../../store/console/openConsole.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { markOf } from '../../shared/largeCluster/markOf.ts';
+import { ACTUAL_STATE } from '../../../store/selection.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './InspectorHead.module.css';
 
 /**
@@ -23,6 +25,7 @@ export function InspectorHead({
   readonly node: number;
   readonly groupSize: number;
 }) {
+  const session = useSession();
   const t = useT();
   const card = useRun((run) => run.summary?.nodes[node]);
   const isCluster = useRun(isClusterRun);
@@ -30,7 +33,7 @@ export function InspectorHead({
   const isNodeView = useViewedNode() === node;
   const server = useRun((run) => shownServer(run, node));
   if (!card) return null;
-  const mark = markOf(card.originalShard);
+  const mark = markOf(session, card.originalShard);
   return (
     <header className={styles.head}>
       <ShardSwatch
@@ -52,14 +55,14 @@ export function InspectorHead({
       <IconButton
         label={t('inspector.console', { name: card.name })}
         icon={<SquareTerminal size={16} />}
-        onClick={() => openConsole(node)}
+        onClick={() => openConsole(session, node)}
       />
       {isCluster && holdsData(card) && (
         <IconButton
           label={t(isNodeView ? 'inspector.lookNormally' : 'inspector.lookThrough')}
           icon={isNodeView ? <EyeOff size={16} /> : <Eye size={16} />}
           pressed={isNodeView}
-          onClick={() => openViewOf(isNodeView ? ACTUAL_STATE : node)}
+          onClick={() => openViewOf(session, isNodeView ? ACTUAL_STATE : node)}
         />
       )}
     </header>

@@ -7,7 +7,7 @@ import {
   useLayout,
   type InspectorTab,
 } from '../../../store/layout.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { TabPanes } from '../../../ui/TabPanes.tsx';
@@ -22,6 +22,7 @@ import { RowsTab } from './RowsTab.tsx';
 import { SentinelBeliefs } from './SentinelBeliefs.tsx';
 import { StreamsTab } from './streams/StreamsTab.tsx';
 import { TextTab } from './TextTab.tsx';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * Shows the selected node's state and its view of other nodes. Where Redis has a command for the

@@ -6,9 +6,8 @@ import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatu
 import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import { groupDigits } from '../../../../model/base/groupDigits.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { onFrame } from '../../../store/link/frameLoop.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
+import { LiveCanvas } from '../../shared/live/LiveCanvas.tsx';
 import { WhoSuspectsWhom } from '../../shared/largeCluster/failureDetection/WhoSuspectsWhom.tsx';
 import { useLargeCluster, useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
 import { SlotLegend } from '../../shared/largeCluster/SlotLegend.tsx';
@@ -66,7 +65,6 @@ function Shares({
       </h3>
       <LiveCanvas
         className={styles.shares}
-        subscribe={onFrame}
         stamp={() => stamp}
         draw={(surface) => drawShares(surface, cluster, runs)}
       />

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
 import { findLines, LINE_KINDS, nodeLines, type LineKind } from './nodeLines.ts';
 import { TextLine } from './TextLine.tsx';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './TextTab.module.css';
 
 const FIRST_LINES = 20;

@@ -8,21 +8,21 @@ import { FAULT_ROWS } from '../../../../model/protocol/faults/faults.table.ts';
 import { ElectionPhase, NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { showInspectorTab, type InspectorTab } from '../../../store/layout.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
-import { frames } from '../../../store/link/link.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { crashOf } from '../../../store/crashes.ts';
 import { selectNode } from '../../../store/selection.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { crashWords } from '../../shared/labels/crashWords.ts';
 import { FactRow } from './FactRow.tsx';
 import styles from './OverviewTab.module.css';
 import { SentinelOverview } from './SentinelOverview.tsx';
 import { useIsGone } from './useIsGone.ts';
 import { stateText } from '../../shared/labels/stateText.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Shows the node's own state: its role, its slots, its lag and the nodes that it suspects. */
 export function OverviewTab({ node }: { readonly node: number }) {
@@ -207,6 +207,7 @@ function State({ node }: { readonly node: number }) {
 }
 
 function Role({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const facts = useFactsOf(node);
   const master = useRun((run) => run.summary?.nodes[facts?.master ?? -1]);
@@ -214,7 +215,7 @@ function Role({ node }: { readonly node: number }) {
   if (facts?.isMaster) return t('stage.master');
   if (!master) return t('stage.replica');
   return (
-    <button type="button" className={styles.link} onClick={() => selectNode(master.index)}>
+    <button type="button" className={styles.link} onClick={() => selectNode(session, master.index)}>
       {t('stage.replicaOf', { name: master.name })}
     </button>
   );
@@ -229,16 +230,18 @@ interface LiveProps {
 }
 
 function Live({ node, name, hint, field, format }: LiveProps) {
+  const session = useSession();
   return (
     <FactRow name={name} hint={hint}>
-      <LiveText subscribe={onTick} everyMs={200} read={() => format(read(node, field))} />
+      <LiveText everyMs={200} read={() => format(read(session, node, field))} />
     </FactRow>
   );
 }
 
 function Keys({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
-  const count = (): string => formatInteger(read(node, NodeField.keys));
+  const count = (): string => formatInteger(read(session, node, NodeField.keys));
   return (
     <FactRow name={t('inspector.keys')}>
       {(['streams', 'keys'] as const).map((tab) => (
@@ -251,7 +254,7 @@ function Keys({ node }: { readonly node: number }) {
           {t(tab === 'keys' ? 'inspector.browseKeys' : 'inspector.toStreams')}
         </button>
       ))}
-      <LiveText subscribe={onTick} everyMs={200} read={count} />
+      <LiveText everyMs={200} read={count} />
     </FactRow>
   );
 }
@@ -267,16 +270,17 @@ function leadTo(tab: InspectorTab, { currentTarget }: MouseEvent): void {
 }
 
 function Lag({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const text = () =>
-    `${formatBytes(read(node, NodeField.lagBytes))}, ${formatDuration(read(node, NodeField.lagUs))}`;
+    `${formatBytes(read(session, node, NodeField.lagBytes))}, ${formatDuration(read(session, node, NodeField.lagUs))}`;
   return (
     <FactRow name={t('inspector.lagBytes')} hint={t('replication.hintBytes')}>
-      <LiveText subscribe={onTick} everyMs={200} read={text} />
+      <LiveText everyMs={200} read={text} />
     </FactRow>
   );
 }
 
-function read(node: number, field: number): number {
-  return frames.latest?.nodes[node * NodeField.size + field] ?? 0;
+function read(session: RunSession, node: number, field: number): number {
+  return session.frames.latest?.nodes[node * NodeField.size + field] ?? 0;
 }

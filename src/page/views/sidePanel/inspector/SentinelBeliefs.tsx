@@ -7,13 +7,13 @@ import type {
   SentinelView,
 } from '../../../../model/protocol/sentinel/SentinelView.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { FactRow } from './FactRow.tsx';
 import styles from './SentinelBeliefs.module.css';
 import { Silent } from './Silent.tsx';
 import { useIsGone } from './useIsGone.ts';
 import { useSentinelViews } from './useSentinelViews.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * Shows a Sentinel's view of its masters: the address that it gives clients, what it is waiting

@@ -3,11 +3,11 @@ import { useT } from '../../shared/language/useT.ts';
 import { ENDED } from '../../../../model/protocol/Frame.ts';
 import type { SentinelView } from '../../../../model/protocol/sentinel/SentinelView.ts';
 import { useNodeFacts } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { FactRow } from './FactRow.tsx';
 import styles from './SentinelOverview.module.css';
 import { SentinelQuestions } from './SentinelQuestions.tsx';
 import { useSentinelViews } from './useSentinelViews.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Shows a Sentinel's view of each master, the other Sentinels' answers, and its current action. */
 export function SentinelOverview({ node }: { readonly node: number }) {

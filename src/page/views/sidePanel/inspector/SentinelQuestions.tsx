@@ -7,9 +7,9 @@ import {
 import { useT, type T } from '../../shared/language/useT.ts';
 import type { PeerView, SentinelView } from '../../../../model/protocol/sentinel/SentinelView.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import styles from './SentinelQuestions.module.css';
 import { VoteBar } from './VoteBar.tsx';
+import { useRun } from '../../../store/session/context.ts';
 
 interface SentinelQuestionsProps {
   readonly view: SentinelView;

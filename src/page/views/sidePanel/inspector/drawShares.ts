@@ -5,8 +5,8 @@
 import { SLOT_COUNT } from '../../../../model/base/slotCount.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import type { ShardStatus } from '../../../charts/large/ClusterStatus.ts';
-import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { statusFill } from '../../shared/largeCluster/statusFill.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 export interface ShareRun {
   readonly homeSite: number;

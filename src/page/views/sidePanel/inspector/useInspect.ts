@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { InspectAnswer, InspectTopic } from '../../../../model/protocol/Inspection.ts';
 import type { RequestError } from '../../../../model/protocol/messages.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { pollRun } from '../../../store/pollRun.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 export interface Inspected {
   readonly answer: InspectAnswer | null;
@@ -22,11 +22,13 @@ const NOTHING: Inspected = { answer: null, error: null };
  * not cause a render.
  */
 export function useInspect(node: number, topic: InspectTopic): Inspected {
+  const session = useSession();
   const key = `${node} ${topic}`;
   const [state, setState] = useState({ key, inspected: NOTHING });
   useEffect(() => {
     return pollRun(
-      () => askHost('inspect.node', { node, topic }),
+      session,
+      () => session.ask('inspect.node', { node, topic }),
       (answer) => {
         const inspected = answer.ok
           ? { answer: answer.value, error: null }
@@ -36,7 +38,7 @@ export function useInspect(node: number, topic: InspectTopic): Inspected {
         return PERIOD_MS * (1 + keys / KEYS_PER_PERIOD);
       },
     );
-  }, [key, node, topic]);
+  }, [session, key, node, topic]);
   // Never show the previous node's answer under this node's name, even briefly.
   return state.key === key ? state.inspected : NOTHING;
 }

@@ -1,5 +1,5 @@
 import type { SentinelView } from '../../../../model/protocol/sentinel/SentinelView.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 const NONE: readonly SentinelView[] = [];
 

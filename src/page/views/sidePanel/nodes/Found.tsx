@@ -6,6 +6,7 @@ import { onFrame } from '../../../store/link/frameLoop.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import styles from './LargeNodeList.module.css';
 import { NodeRows, Section } from './LargeRows.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 const ROWS_MAX = 8;
 
@@ -40,16 +41,20 @@ export function Found({
  * ownership data from the simulation only while a slot is given.
  */
 function useOwner(slot: number): number {
+  const workspace = useWorkspace();
   const [known, setKnown] = useState({ slot: -1, owner: -1 });
   const isSlot = slot >= 0;
-  useEffect(() => (isSlot ? subscribeToSections({ slots: true }) : undefined), [isSlot]);
+  useEffect(
+    () => (isSlot ? subscribeToSections(workspace, { slots: true }) : undefined),
+    [workspace, isSlot],
+  );
   useEffect(() => {
     let last = -1;
-    return onFrame((frame) => {
+    return onFrame(workspace, (frame) => {
       const owner = frame?.slots[slot] ?? -1;
       if (owner !== last) setKnown({ slot, owner });
       last = owner;
     });
-  }, [slot]);
+  }, [workspace, slot]);
   return known.slot === slot ? known.owner : -1;
 }

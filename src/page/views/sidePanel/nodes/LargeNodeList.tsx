@@ -16,10 +16,12 @@ import {
 } from './LargeSections.tsx';
 import { Found } from './Found.tsx';
 import { ClusterLine, Sentinels } from './NodeList.tsx';
+import { useSession } from '../../../store/session/context.ts';
 import list from './NodeList.module.css';
 
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
 export function LargeNodeList() {
+  const session = useSession();
   const t = useT();
   const cluster = useLargeCluster();
   const status = useClusterStatus();
@@ -50,7 +52,7 @@ export function LargeNodeList() {
           if (key !== 'Enter' || !first) return;
           // The same key press must not also activate the result, which would open the inspector.
           event.preventDefault();
-          selectNode(Number(first.value));
+          selectNode(session, Number(first.value));
         }}
       />
       {text.trim() !== '' && <Found cluster={cluster} text={text} />}

@@ -12,6 +12,7 @@ import {
   useSelection,
 } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './LargeNodeList.module.css';
 import list from './NodeList.module.css';
 
@@ -47,6 +48,7 @@ interface NodesProps {
 
 /** Shows the first few nodes, with an option to select them all. */
 export function NodeRows({ cluster, nodes, noteOf, tone, rowsMax = ROWS_MAX }: NodesProps) {
+  const session = useSession();
   const t = useT();
   return (
     <>
@@ -60,7 +62,7 @@ export function NodeRows({ cluster, nodes, noteOf, tone, rowsMax = ROWS_MAX }: N
         ))}
       </ul>
       {nodes.length > rowsMax && (
-        <button type="button" className={styles.all} onClick={() => selectGroup(nodes)}>
+        <button type="button" className={styles.all} onClick={() => selectGroup(session, nodes)}>
           {t('large.selectAll', { count: nodes.length })}
         </button>
       )}
@@ -75,6 +77,7 @@ interface RowProps {
 }
 
 function Row({ cluster, node, children }: RowProps) {
+  const session = useSession();
   const facts = useFactsOf(node);
   const isSelected = useSelection((selection) => selection.group.includes(node));
   return (
@@ -84,9 +87,9 @@ function Row({ cluster, node, children }: RowProps) {
         className={`${list.node} ${styles.row}`}
         value={node}
         aria-pressed={isSelected}
-        onClick={() => selectClickedNode(node)}
-        onPointerEnter={() => hoverNode(node)}
-        onPointerLeave={() => hoverNode(null)}
+        onClick={() => selectClickedNode(session, node)}
+        onPointerEnter={() => hoverNode(session, node)}
+        onPointerLeave={() => hoverNode(session, null)}
       >
         <ShardSwatch
           {...shardMark(tintOf(cluster, node))}

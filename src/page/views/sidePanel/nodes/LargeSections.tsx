@@ -7,11 +7,9 @@ import { useT } from '../../shared/language/useT.ts';
 import { ElectionPhase, ProcessState } from '../../../../model/protocol/Frame.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { nameObstacle } from '../../../../text/sentences/headline/obstacleWords.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
 import { roleOf, useNodeFacts } from '../../../store/nodeFacts.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import { selectGroup, useSelection } from '../../../store/selection.ts';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { describeSiteProblem, siteOfGroup } from '../../shared/largeCluster/describeSite.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
@@ -21,6 +19,7 @@ import { NodeRows, Section } from './LargeRows.tsx';
 import { liveFact } from './NodeList.tsx';
 import list from './NodeList.module.css';
 import { stateText } from '../../shared/labels/stateText.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 interface Now {
   readonly cluster: LargeCluster;
@@ -66,6 +65,7 @@ export function Candidates({ cluster, status }: Now) {
 }
 
 export function Sites({ cluster, status }: Now) {
+  const session = useSession();
   const t = useT();
   const chosen = useSelection(({ group }) => siteOfGroup(cluster, group));
   return (
@@ -80,7 +80,7 @@ export function Sites({ cluster, status }: Now) {
                 className={`${list.node} ${styles.row}`}
                 title={t('large.selectSite')}
                 aria-pressed={chosen === site}
-                onClick={() => selectGroup(site.nodes)}
+                onClick={() => selectGroup(session, site.nodes)}
               >
                 <ShardSwatch {...site.mark} />
                 <span className={list.name}>{siteName(t, cluster, site)}</span>{' '}
@@ -102,6 +102,7 @@ function promotionIn(event: TraceEvent): TraceEvent | null {
 
 /** Lists the promoted replicas, latest first. */
 export function LastReplaced({ cluster }: Now) {
+  const session = useSession();
   const t = useT();
   const all = usePicked(promotionIn);
   // After a rewind, hide promotions that are still in the future.
@@ -112,7 +113,7 @@ export function LastReplaced({ cluster }: Now) {
   if (moments.size === 0) return null;
   const nodes = [...moments].toSorted(([, a], [, b]) => b - a).map(([node]) => node);
   const ago = (node: number): string => {
-    const us = (runStore.getState().summary?.nowUs ?? 0) - (moments.get(node) ?? 0);
+    const us = (session.state.summary?.nowUs ?? 0) - (moments.get(node) ?? 0);
     return t('large.ago', { time: `${(us / 1_000_000).toFixed(us < 10_000_000 ? 1 : 0)} s` });
   };
   return (
@@ -120,7 +121,7 @@ export function LastReplaced({ cluster }: Now) {
       <NodeRows
         cluster={cluster}
         nodes={nodes}
-        noteOf={(node) => <LiveText subscribe={onTick} everyMs={250} read={() => ago(node)} />}
+        noteOf={(node) => <LiveText everyMs={250} read={() => ago(node)} />}
       />
     </Section>
   );
@@ -153,6 +154,7 @@ export function Out({ cluster, status }: Now) {
 }
 
 export function SelectedShard({ cluster, status }: Now) {
+  const session = useSession();
   const t = useT();
   const facts = useNodeFacts();
   const selected = useSelection(({ node, group }) => (group.length === 1 ? node : null));
@@ -162,9 +164,9 @@ export function SelectedShard({ cluster, status }: Now) {
     const read = (): string => {
       const role = t(`stage.${roleOf(own)}`);
       if (own === null || own.isSentinel) return role;
-      return `${role} · ${own.state === ProcessState.up ? liveFact(t, node) : stateText(t, own)}`;
+      return `${role} · ${own.state === ProcessState.up ? liveFact(session, t, node) : stateText(t, own)}`;
     };
-    return <LiveText subscribe={onTick} everyMs={250} read={read} />;
+    return <LiveText everyMs={250} read={read} />;
   };
   return (
     <Section title={t('large.selected')}>

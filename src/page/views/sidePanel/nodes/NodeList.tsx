@@ -14,8 +14,6 @@ import {
 import { UNAVAILABLE_ERRORS } from '../../../../model/protocol/Availability.ts';
 import type { RunSummary, ShardSummary } from '../../../../model/protocol/Summary.ts';
 import { holdsData, isSentinel } from '../../../../model/protocol/deployment.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
-import { frames } from '../../../store/link/link.ts';
 import {
   isRunningMaster,
   roleOf,
@@ -23,7 +21,7 @@ import {
   useFactsOf,
   useNodeFacts,
 } from '../../../store/nodeFacts.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
 import {
   hoverNode,
@@ -32,13 +30,15 @@ import {
   useSelection,
 } from '../../../store/selection.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { scrollInto } from '../../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import styles from './NodeList.module.css';
 import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { shownLag } from '../../shared/runData/lagSamples.ts';
 import { stateText } from '../../shared/labels/stateText.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * Lists every shard with all its nodes, including replicas and nodes that are down or have no
@@ -65,6 +65,7 @@ export function NodeList() {
 
 /** Shows the number of servers and their message rate. */
 export function ClusterLine() {
+  const session = useSession();
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
   const servers = presentNodes(nodes).filter(holdsData).length;
@@ -73,12 +74,11 @@ export function ClusterLine() {
       <span>{t('shards.wide', { count: servers })}</span>
       <LiveText
         className={styles.rate}
-        subscribe={onTick}
         everyMs={500}
         read={() =>
           t('shards.messages', {
             count: formatInteger(
-              frames.latest?.header[FrameHeader.messagesPerSecond] ?? 0,
+              session.frames.latest?.header[FrameHeader.messagesPerSecond] ?? 0,
             ) as never,
           })
         }
@@ -98,6 +98,7 @@ function problemOf({ availability, deployment }: RunSummary, shard: number) {
 }
 
 function ShardRow({ shard }: { readonly shard: ShardSummary }) {
+  const session = useSession();
   const t = useT();
   const facts = useNodeFacts();
   const problem = useRun(({ summary }) => summary && problemOf(summary, shard.index));
@@ -119,7 +120,7 @@ function ShardRow({ shard }: { readonly shard: ShardSummary }) {
           type="button"
           className={styles.letter}
           aria-label={t('shards.selectShard', { letter: shard.letter })}
-          onClick={() => selectGroup(shard.nodes)}
+          onClick={() => selectGroup(session, shard.nodes)}
         >
           <ShardSwatch hue={mark.hue} pattern={mark.pattern} size={14} />
           {shard.letter}
@@ -177,17 +178,19 @@ function Served({ counts }: { readonly counts: readonly number[] }) {
  * all keys.
  */
 function Keys({ masters }: { readonly masters: readonly number[] }) {
+  const session = useSession();
   const t = useT();
   const [master] = masters;
   if (master === undefined) return <span className={styles.bad}>{t('shards.noMaster')}</span>;
   const read = (): string => {
-    const keys = frames.latest?.nodes[master * NodeField.size + NodeField.keys] ?? 0;
+    const keys = session.frames.latest?.nodes[master * NodeField.size + NodeField.keys] ?? 0;
     return t('shards.keys', { count: keys });
   };
-  return <LiveText className={styles.slots} subscribe={onTick} everyMs={250} read={read} />;
+  return <LiveText className={styles.slots} everyMs={250} read={read} />;
 }
 
 function NodeRow({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const facts = useFactsOf(node);
   const card = useRun((run) => run.summary?.nodes[node]);
@@ -206,9 +209,9 @@ function NodeRow({ node }: { readonly node: number }) {
         type="button"
         className={styles.node}
         aria-pressed={isSelected}
-        onClick={() => selectClickedNode(node)}
-        onPointerEnter={() => hoverNode(node)}
-        onPointerLeave={() => hoverNode(null)}
+        onClick={() => selectClickedNode(session, node)}
+        onPointerEnter={() => hoverNode(session, node)}
+        onPointerLeave={() => hoverNode(session, null)}
       >
         <ShardSwatch
           hue={mark.hue}
@@ -228,12 +231,7 @@ function NodeRow({ node }: { readonly node: number }) {
         ) : isSentinel(card) ? (
           <SentinelVerdict sentinel={node} />
         ) : (
-          <LiveText
-            className={styles.live}
-            subscribe={onTick}
-            everyMs={250}
-            read={() => liveFact(t, node)}
-          />
+          <LiveText className={styles.live} everyMs={250} read={() => liveFact(session, t, node)} />
         )}
       </button>
     </li>
@@ -259,8 +257,8 @@ function SentinelVerdict({ sentinel }: { readonly sentinel: number }) {
 /**
  * Returns the most important metric for a node's role: a master's command rate or a replica's lag.
  */
-export function liveFact(t: ReturnType<typeof useT>, node: number): string {
-  const nodes = frames.latest?.nodes;
+export function liveFact(session: RunSession, t: ReturnType<typeof useT>, node: number): string {
+  const nodes = session.frames.latest?.nodes;
   const read = (field: number) => nodes?.[node * NodeField.size + field] ?? 0;
   if (read(NodeField.role) === NodeRole.master)
     return t('shards.ops', {
@@ -272,7 +270,7 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   // The link stays connected until it times out, although a stopped master sends nothing.
   const source = nodes?.[read(NodeField.master) * NodeField.size + NodeField.state];
   if (isOut(source ?? ProcessState.up)) return t('stage.waiting');
-  return shownLag(node) === 0
+  return shownLag(session, node) === 0
     ? t('stage.upToDate')
-    : t('shards.lag', { bytes: describeBytes(t, shownLag(node)) });
+    : t('shards.lag', { bytes: describeBytes(t, shownLag(session, node)) });
 }

@@ -13,8 +13,8 @@ export const panel: Panel = {
   name: 'shards',
   tab: 'Nodes',
   place: { at: 'inspector' },
-  commands: (t) =>
-    hasLessonLayout(lessonStore.getState())
+  commands: (t, { workspace }) =>
+    hasLessonLayout(lessonStore.get(workspace))
       ? []
       : [{ name: t('help.paletteShow', { name: t('shards.tab') }), run: showNodeList }],
   render: () => <BySize few={<NodeList />} cluster={<LargeNodeList />} />,

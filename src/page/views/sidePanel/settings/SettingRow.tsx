@@ -3,13 +3,15 @@ import { useT } from '../../shared/language/useT.ts';
 import type { SettingValue, SettingView } from '../../../../model/protocol/SettingsView.ts';
 import { formatNames } from '../../../../text/sentences/headline/formatNames.ts';
 import { setOnAllNodes } from '../../../store/actions.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { tradeOffOf } from '../../shared/labels/mainSettings.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 import styles from './Settings.module.css';
 
 /** One setting. A choice applies at once, and typed text applies with Enter or the Apply button. */
 export function SettingRow({ setting }: { readonly setting: SettingView }) {
+  const session = useSession();
   const t = useT();
   const id = useId();
   const { name, values, choices, hasNoEffect } = setting;
@@ -17,7 +19,7 @@ export function SettingRow({ setting }: { readonly setting: SettingView }) {
   const [error, setError] = useState<string | null>(null);
   const note = hasNoEffect ? 'settings.noEffect' : tradeOffOf(name);
   const apply = async (value: string): Promise<void> => {
-    const refusal = await setOnAllNodes(name, value.trim());
+    const refusal = await setOnAllNodes(session, name, value.trim());
     setError(refusal);
     if (refusal === null) setDraft(null);
   };
@@ -76,6 +78,7 @@ interface DifferencesProps {
 }
 
 function Differences({ values, onChoose }: DifferencesProps) {
+  const session = useSession();
   const t = useT();
   return (
     <div className={styles.differences}>
@@ -83,7 +86,10 @@ function Differences({ values, onChoose }: DifferencesProps) {
       {values.map(({ value, nodes }) => (
         <div key={value} className={styles.line}>
           <span>
-            {t('settings.valueOn', { value: value || '""', nodes: formatNames(nodes, nameOf, t) })}
+            {t('settings.valueOn', {
+              value: value || '""',
+              nodes: formatNames(nodes, namesOf(session), t),
+            })}
           </span>
           <Button onClick={() => onChoose(value)}>{t('settings.useEverywhere')}</Button>
         </div>

@@ -6,7 +6,6 @@ import { canRepeat, useBehaviour } from '../../../store/behaviourOf.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { compareSettings } from '../../../store/compare/compareOpenRun.ts';
 import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -14,15 +13,16 @@ import { mainSettings } from '../../shared/labels/mainSettings.ts';
 import { SettingRow } from './SettingRow.tsx';
 import styles from './Settings.module.css';
 import { useSettingsView } from './useSettingsView.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** The settings of all nodes. A challenge hides them, because they could reveal its answer. */
 export function Settings() {
   const t = useT();
   const view = useSettingsView();
-  const generation = useRun((run) => run.generation);
+  const visitId = useRun((run) => run.visitId);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   if (isInChallenge) return <EmptyState>{t('settings.inChallenge')}</EmptyState>;
-  return view && <SettingList key={generation} view={view} />;
+  return view && <SettingList key={visitId} view={view} />;
 }
 
 function SettingList({ view }: { readonly view: SettingsView }) {
@@ -64,10 +64,11 @@ function SettingList({ view }: { readonly view: SettingsView }) {
 }
 
 function Changes({ view: { serverCommands, sentinelCommands } }: { readonly view: SettingsView }) {
+  const session = useSession();
   const t = useT();
   const canCompare = useRun(canRepeat);
   const hasChanges = useRun(() =>
-    inputsOfBranch().some(({ input }) => ['setting.set', 'timeout.set'].includes(input.type)),
+    session.inputs.some(({ input }) => ['setting.set', 'timeout.set'].includes(input.type)),
   );
   return (
     <div className={styles.changes}>
@@ -77,7 +78,7 @@ function Changes({ view: { serverCommands, sentinelCommands } }: { readonly view
       </section>
       {canCompare && !hasChanges && <p className={styles.note}>{t('settings.runAgainHint')}</p>}
       {canCompare && (
-        <Button disabled={!hasChanges} onClick={compareSettings}>
+        <Button disabled={!hasChanges} onClick={() => compareSettings(session)}>
           {t('settings.runAgain')}
         </Button>
       )}

@@ -12,6 +12,8 @@ export const panel: Panel = {
   isTall: true,
   hasControls: true,
   render: () => <Settings />,
-  commands: (t) =>
-    isLessonOpen(lessonStore.getState()) ? [] : [{ name: t('settings.open'), run: showSettings }],
+  commands: (t, { workspace }) =>
+    isLessonOpen(lessonStore.get(workspace))
+      ? []
+      : [{ name: t('settings.open'), run: showSettings }],
 };

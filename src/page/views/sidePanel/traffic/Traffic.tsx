@@ -3,13 +3,13 @@ import { useT } from '../../shared/language/useT.ts';
 import type { WorkloadSetup } from '../../../../model/protocol/RunSetup.ts';
 import { SERVER_SIZES, SMALL_SERVER } from '../../../../model/protocol/ServerSize.ts';
 import { giveInput, setWorkload } from '../../../store/actions.ts';
-import { useRun } from '../../../store/run.ts';
 import { Fold } from '../../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
 import { applySetting, Choices, SettingSlider } from './controls.tsx';
 import styles from './Traffic.module.css';
 import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM } from './trafficSettings.ts';
 import { InstancesControl } from './InstancesControl.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const FOLDED_SLIDERS = [
   'valueBytes',
@@ -43,6 +43,7 @@ export function Traffic({ workload }: { readonly workload: WorkloadSetup }) {
 }
 
 function ServerSizeChoice() {
+  const session = useSession();
   const t = useT();
   const chosen = useRun(({ summary }) => summary?.load.serverSize ?? 'full');
   const rate = formatInteger(SMALL_SERVER.requestsPerSecond);
@@ -53,7 +54,7 @@ function ServerSizeChoice() {
         values={SERVER_SIZES}
         chosen={chosen}
         nameOf={(size) => t(`traffic.size_${size}`)}
-        apply={(size) => giveInput({ type: 'servers.size', size })}
+        apply={(size) => giveInput(session, { type: 'servers.size', size })}
       />
       <p className={styles.note}>
         {t('traffic.sizeNote', { rate, memory: SMALL_SERVER.memoryBytes / 2 ** 20 })}
@@ -63,6 +64,7 @@ function ServerSizeChoice() {
 }
 
 function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
+  const session = useSession();
   const t = useT();
   const keys = KEYS.read(workload);
   return (
@@ -74,7 +76,7 @@ function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
         values={KEYS.values}
         chosen={keys}
         nameOf={(pattern) => t(`traffic.keys_${pattern}`)}
-        apply={(pattern) => applySetting(KEYS, pattern)}
+        apply={(pattern) => applySetting(session, KEYS, pattern)}
       />
       {(keys === 'hot' || keys === 'tag') && (
         <SettingSlider name="hotPercent" workload={workload} />
@@ -84,18 +86,19 @@ function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
         values={READ_FROM.values}
         chosen={READ_FROM.read(workload)}
         nameOf={(from) => t(`traffic.readFrom_${from}`)}
-        apply={(from) => applySetting(READ_FROM, from)}
+        apply={(from) => applySetting(session, READ_FROM, from)}
       />
       <SettingSlider name="data" workload={workload} />
       <InstancesControl
         value={workload.instances ?? 1}
-        onChange={(instances) => setWorkload({ ...workload, instances })}
+        onChange={(instances) => setWorkload(session, { ...workload, instances })}
       />
     </>
   );
 }
 
 function FoldedSettings({ workload }: { readonly workload: WorkloadSetup }) {
+  const session = useSession();
   const t = useT();
   return (
     <Fold title={t('traffic.more')}>
@@ -103,7 +106,7 @@ function FoldedSettings({ workload }: { readonly workload: WorkloadSetup }) {
         <input
           type="checkbox"
           checked={FILLS_ON_MISS.read(workload)}
-          onChange={({ target }) => void applySetting(FILLS_ON_MISS, target.checked)}
+          onChange={({ target }) => void applySetting(session, FILLS_ON_MISS, target.checked)}
         />
         {t('traffic.fillsOnMiss')}
       </label>
@@ -115,7 +118,7 @@ function FoldedSettings({ workload }: { readonly workload: WorkloadSetup }) {
         <select
           value={LIBRARY.read(workload)}
           onChange={({ target }) =>
-            void applySetting(LIBRARY, LIBRARY.values[target.selectedIndex] ?? 'generic')
+            void applySetting(session, LIBRARY, LIBRARY.values[target.selectedIndex] ?? 'generic')
           }
         >
           {LIBRARY.values.map((library) => (

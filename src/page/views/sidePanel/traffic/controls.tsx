@@ -9,25 +9,30 @@ import { Segmented } from '../../../ui/Segmented.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import styles from './Traffic.module.css';
 import { SLIDERS, UNLIMITED_RATE, type TrafficSetting } from './trafficSettings.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { perRun } from '../../../store/session/scoped.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 type SliderName = keyof typeof SLIDERS;
 
 /** The workload that was sent but not reported back yet. The next change must not undo it. */
-let pending: WorkloadSetup | null = null;
+const changeOf = perRun(() => ({ pending: null as WorkloadSetup | null }));
 
 /** @returns false if the simulation rejected the value */
 export async function applySetting<Value>(
+  session: RunSession,
   setting: TrafficSetting<Value>,
   value: Value,
 ): Promise<boolean> {
-  const workload = pending ?? presentWorkload();
+  const change = changeOf(session);
+  const workload = change.pending ?? presentWorkload(session);
   if (workload === null) return false;
-  const changed = (pending = setting.write(workload, value));
+  const changed = (change.pending = setting.write(workload, value));
   const forget = (): void => {
-    if (pending === changed) pending = null;
+    if (change.pending === changed) change.pending = null;
   };
-  const isAccepted = await setWorkload(changed);
-  if (isAccepted) void nextSummary().then(forget);
+  const isAccepted = await setWorkload(session, changed);
+  if (isAccepted) void nextSummary(session).then(forget);
   else forget();
   return isAccepted;
 }
@@ -39,6 +44,7 @@ export function SettingSlider({
   readonly name: SliderName;
   readonly workload: WorkloadSetup;
 }) {
+  const session = useSession();
   const t = useT();
   const setting = SLIDERS[name];
   return (
@@ -49,7 +55,7 @@ export function SettingSlider({
       stops={setting.values}
       value={setting.read(workload)}
       format={(value) => formatValue(t, name, value)}
-      apply={(value) => applySetting(setting, value)}
+      apply={(value) => applySetting(session, setting, value)}
     />
   );
 }

@@ -2,7 +2,6 @@ import { showTraffic, showWorkbench } from '../../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
-import { runStore } from '../../../store/run.ts';
 
 const ClientsPanel = lazyComponent(() =>
   import('./ClientsPanel.tsx').then((part) => part.ClientsPanel),
@@ -14,13 +13,13 @@ export const panel: Panel = {
   place: { at: 'inspector' },
   hasControls: true,
   render: () => <ClientsPanel />,
-  commands: (t) =>
-    isLessonOpen(lessonStore.getState())
+  commands: (t, session) =>
+    isLessonOpen(lessonStore.get(session.workspace))
       ? []
       : [
           { name: t('traffic.open'), run: showTraffic },
-          ...(runStore.getState().isLive
+          ...(session.state.isLive
             ? []
-            : [{ name: t('program.open'), run: () => showWorkbench('application') }]),
+            : [{ name: t('program.open'), run: () => showWorkbench(session, 'application') }]),
         ],
 };

@@ -1,17 +1,20 @@
 import { useT } from '../../shared/language/useT.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { setWorkload } from '../../../store/actions.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { behaviourTexts, pathText } from './behaviourTexts.ts';
 import styles from './Clients.module.css';
 import { workloadWith } from '../../../store/presentWorkload.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * Shows which client library the simulated clients imitate and which master the Sentinels directed
  * them to. It also offers the option of connecting to a fixed address.
  */
 export function ClientBehaviour() {
+  const session = useSession();
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const behaviour = useRun(({ summary }) =>
@@ -27,7 +30,7 @@ export function ClientBehaviour() {
         <p>
           {path}{' '}
           {canChange && (
-            <Button onClick={() => void addressBy(!isFixed)}>
+            <Button onClick={() => void addressBy(session, !isFixed)}>
               {t(isFixed ? 'clients.letAsk' : 'clients.letNotAsk')}
             </Button>
           )}
@@ -37,7 +40,7 @@ export function ClientBehaviour() {
   );
 }
 
-async function addressBy(isFixed: boolean): Promise<void> {
-  const workload = workloadWith(isFixed);
-  if (workload !== null) await setWorkload(workload);
+async function addressBy(session: RunSession, isFixed: boolean): Promise<void> {
+  const workload = workloadWith(session, isFixed);
+  if (workload !== null) await setWorkload(session, workload);
 }

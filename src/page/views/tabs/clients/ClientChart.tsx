@@ -3,16 +3,16 @@ import type { Rows } from '../../../../model/base/csv.ts';
 import { chartSpanUs } from '../../../charts/series/layoutSeries.ts';
 import { seriesRows } from '../../../charts/series/seriesRows.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { onFrame } from '../../../store/link/frameLoop.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import type { ClientsSummary } from '../../../../model/protocol/ClientsSummary.ts';
-import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveCanvas } from '../../shared/live/LiveCanvas.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import styles from './ClientChart.module.css';
-import { clientSeries, startupSamplesUs } from './clientSamples.ts';
+import { clientSeriesOf, startupSamplesUs } from './clientSamples.ts';
 import { drawClientChart } from './drawClientChart.ts';
 import type { ClientLine } from './drawClientChart.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 export interface ClientChartLine extends ClientLine {
   readonly label: string;
@@ -32,11 +32,12 @@ interface ClientChartProps {
  * A chart of the last minute of one metric. The legend shows each line's style and current value.
  */
 export function ClientChart({ name, title, lines, least, format }: ClientChartProps) {
+  const session = useSession();
   const t = useT();
   const chart = useRef<HTMLElement>(null);
   const span = useRun((run) => `${chartSpanUs(run.transport.nowUs) / 1_000_000} s`);
   const nowOf = (line: ClientChartLine): string => {
-    const clients = runStore.getState().summary?.clients;
+    const clients = session.state.summary?.clients;
     return clients === undefined ? '–' : format(line.read(clients));
   };
   return (
@@ -58,28 +59,27 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
             </svg>
             {line.label}
             <strong>
-              <LiveText subscribe={onTick} read={() => nowOf(line)} />
+              <LiveText read={() => nowOf(line)} />
             </strong>
           </span>
         ))}
         <span className={styles.span}>{t('clients.lastSpan', { span })}</span>
-        <SaveChart name={name} title={title} chart={chart} rows={() => rowsOf(lines)} />
+        <SaveChart name={name} title={title} chart={chart} rows={() => rowsOf(session, lines)} />
       </figcaption>
       <LiveCanvas
         hasText
         className={styles.canvas}
-        subscribe={onFrame}
-        stamp={() => String(runStore.getState().summary?.nowUs)}
+        stamp={() => String(session.state.summary?.nowUs)}
         draw={(surface) =>
-          drawClientChart(surface, {
+          drawClientChart(session, surface, {
             lines,
             least,
             format,
-            nowUs: runStore.getState().summary?.nowUs ?? 0,
+            nowUs: session.state.summary?.nowUs ?? 0,
             ago: (seconds) => t('clients.secondsAgo', { seconds }),
             now: t('clients.now'),
             startup: {
-              untilUs: startupSamplesUs(runStore.getState().summary),
+              untilUs: startupSamplesUs(session.state.summary),
               label: t('clients.starting'),
             },
           })
@@ -92,12 +92,8 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
 /** Column names, indexed by `ClientField`. */
 const COLUMNS = ['ok_per_s', 'errors_per_s', 'redirects_per_s', 'p50_us', 'p99_us'];
 
-function rowsOf(lines: readonly ClientLine[]): Rows {
+function rowsOf(session: RunSession, lines: readonly ClientLine[]): Rows {
   const fields = lines.map(({ field }) => field);
   const head = ['time_s', ...fields.map((field) => COLUMNS[field] ?? null)];
-  return [head, ...seriesRows(clientSeries, fields, runStore.getState().summary?.nowUs ?? 0)];
-}
-
-function onTick(draw: (timeMs: number) => void): () => void {
-  return onFrame((_frame, timeMs) => draw(timeMs));
+  return [head, ...seriesRows(clientSeriesOf(session), fields, session.state.summary?.nowUs ?? 0)];
 }

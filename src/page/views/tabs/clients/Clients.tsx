@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { formatCount } from '../../../../model/base/formatQuantity.ts';
 import { formatDuration } from '../../../../model/base/formatTime.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Button } from '../../../ui/Button.tsx';
@@ -17,6 +16,7 @@ import { Counters, Service } from './Counters.tsx';
 import { Ledger } from './Ledger.tsx';
 import { LossAnswer } from './LossAnswer.tsx';
 import { ExternalClients } from './ExternalClients.tsx';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * Shows the workload's rates, latency and redirections, and the status of its acknowledged writes.

@@ -2,10 +2,10 @@ import { CircleCheck, CircleDashed, CircleX } from 'lucide-react';
 import { serviceNow, type ShardService } from '../../../charts/failover/serviceNow.ts';
 import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './Counters.module.css';
 
 const LargeOutcomes = lazyComponent(() =>
@@ -49,6 +49,7 @@ export function Counters() {
 }
 
 function Shards({ services }: { readonly services: readonly ShardService[] }) {
+  const session = useSession();
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
   return (
@@ -56,7 +57,7 @@ function Shards({ services }: { readonly services: readonly ShardService[] }) {
       {shards
         .filter(({ nodes }) => nodes.length > 0)
         .map(({ letter, index: shard }) => (
-          <li key={letter} className={styles.shard} style={hueOfShard(shard)}>
+          <li key={letter} className={styles.shard} style={hueOfShard(session, shard)}>
             <b>{letter}</b>
             <ShardOutcome service={services[shard] ?? 'unused'} />
           </li>

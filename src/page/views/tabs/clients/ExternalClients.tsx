@@ -2,11 +2,11 @@ import { formatDuration } from '../../../../model/base/formatTime.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import type { ExternalClientGroup } from '../../../../model/protocol/ExternalClients.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { NameList } from '../../shared/largeCluster/NameList.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { mergeClientGroups } from './mergeClientGroups.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './Clients.module.css';
 
 /**
@@ -14,6 +14,7 @@ import styles from './Clients.module.css';
  * Renders nothing if there are none.
  */
 export function ExternalClients() {
+  const session = useSession();
   const t = useT();
   const programs = useRun(({ summary }) => summary?.programs);
   const isLarge = useIsLargeCluster();
@@ -28,7 +29,7 @@ export function ExternalClients() {
           const { node, state, about } = group;
           return (
             <li key={`${node} ${state} ${about}`}>
-              <strong>{nameOf(node)}</strong>
+              <strong>{nameOf(session, node)}</strong>
               <div>
                 {describeClientGroup(group, t)}
                 {(state === 'replaced' || state === 'behind') && (

@@ -2,10 +2,10 @@ import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import { translateCode, useT } from '../../shared/language/useT.ts';
 import { openWhatWouldHaveHelped } from '../../../store/helped/openWhatWouldHaveHelped.ts';
 import { useHelpedOffer } from '../../../store/helped/useHelpedOffer.ts';
-import { useRun } from '../../../store/run.ts';
 import { showLossOnLanes } from '../../../store/showLoss.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './Ledger.module.css';
 
 /** Shows the acknowledged writes by status, and the reasons for the lost ones. */
@@ -50,6 +50,7 @@ export function Ledger() {
 }
 
 function Losses({ byReason }: { readonly byReason: Readonly<Record<string, number>> }) {
+  const session = useSession();
   const t = useT();
   const isOffered = useHelpedOffer() !== null;
   return (
@@ -60,7 +61,11 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
             <strong>{formatInteger(count)}</strong>
             {describeReason('loss', reason, reason)}
             <small>{describeReason('how', reason, '')}</small>
-            <button type="button" className={styles.see} onClick={() => showLossOnLanes(reason)}>
+            <button
+              type="button"
+              className={styles.see}
+              onClick={() => showLossOnLanes(session, reason)}
+            >
               {t('clients.seeOnTimeline')}
             </button>
           </li>

@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { useTrace } from '../../../store/trace.ts';
 import styles from './Clients.module.css';
 import { lossSentence } from './lossSentence.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * Explains the run's data loss: the largest group of lost writes (or, if none, of writes at risk),

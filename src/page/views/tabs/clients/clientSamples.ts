@@ -9,7 +9,8 @@ import { RingSeries } from '../../../charts/series/RingSeries.ts';
 import { STALL_US } from '../../../../model/protocol/Availability.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
 import { onClientSeconds } from '../../../store/clientSeconds.ts';
-import { runStore } from '../../../store/run.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { perRun } from '../../../store/session/scoped.ts';
 
 /**
  * How much history of the client metrics is kept. The user can rewind this far and still see the
@@ -20,17 +21,21 @@ export const ClientField = { ok: 0, errors: 1, redirects: 2, p50Us: 3, p99Us: 4,
 
 const STEP_US = 100_000;
 
-export const clientSeries = new RingSeries({
-  stepUs: STEP_US,
-  buckets: SPAN_US / STEP_US + 1,
-  fields: ClientField.size,
-});
+export const clientSeriesOf = perRun(
+  () =>
+    new RingSeries({
+      stepUs: STEP_US,
+      buckets: SPAN_US / STEP_US + 1,
+      fields: ClientField.size,
+    }),
+  startClientSampling,
+);
 
-export function startClientSampling(): void {
-  onClientSeconds(({ seconds, reset }) => {
-    if (reset) clientSeries.clear();
+function startClientSampling(session: RunSession): void {
+  onClientSeconds(session, ({ seconds, reset }) => {
+    if (reset) clientSeriesOf(session).clear();
     for (const one of seconds)
-      clientSeries.sample(one.second * SECOND_US, [
+      clientSeriesOf(session).sample(one.second * SECOND_US, [
         one.ok,
         one.errors,
         one.redirects,
@@ -38,8 +43,8 @@ export function startClientSampling(): void {
         one.latencyP99Us,
       ]);
   });
-  runStore.subscribe(({ summary }, previous) => {
-    if (summary !== null && summary !== previous.summary) sampleClients(summary);
+  session.subscribe(({ summary }, previous) => {
+    if (summary !== null && summary !== previous.summary) sampleClients(session, summary);
   });
 }
 
@@ -53,8 +58,8 @@ export function startupSamplesUs(summary: Pick<RunSummary, 'availability'> | nul
   return endUs < STALL_US ? 0 : (Math.floor(endUs / SECOND_US) + 2) * SECOND_US;
 }
 
-function sampleClients({ nowUs, clients }: RunSummary): void {
-  clientSeries.sample(nowUs, [
+function sampleClients(session: RunSession, { nowUs, clients }: RunSummary): void {
+  clientSeriesOf(session).sample(nowUs, [
     clients.okPerSecond,
     clients.errorsPerSecond,
     clients.redirectsPerSecond,

@@ -8,10 +8,11 @@ import {
   valueTicks,
 } from '../../../charts/series/layoutSeries.ts';
 import { drawLineChart } from '../../../ui/drawLineChart.ts';
-import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { SMALL_TEXT_PX } from '../../../ui/textScale.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { clientSeries } from './clientSamples.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { clientSeriesOf } from './clientSamples.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 export interface ClientLine {
   readonly field: number;
@@ -40,14 +41,18 @@ const X_PARTS = 2;
 /** Reusable point buffers, one for each line of the chart, with four numbers per time bucket. */
 const buffers = [0, 1, 2].map(() => new Float32Array(4 * 610));
 
-export function drawClientChart(surface: Surface, facts: ClientChartFacts): void {
+export function drawClientChart(
+  session: RunSession,
+  surface: Surface,
+  facts: ClientChartFacts,
+): void {
   const { palette, width, height } = surface;
   const { lines, nowUs } = facts;
   const widthPx = width - LEFT_PX - 6;
   const heightPx = height - TOP_PX - BOTTOM_PX;
   const span = { nowUs, spanUs: chartSpanUs(nowUs) };
   const fields = lines.map((line) => line.field);
-  const top = niceTop(seriesMax(clientSeries, fields, span), facts.least);
+  const top = niceTop(seriesMax(clientSeriesOf(session), fields, span), facts.least);
   const space = { ...span, widthPx, heightPx, valueMax: top };
   const xOf = (atUs: number): number =>
     LEFT_PX + widthPx * Math.max(0, 1 - Math.max(0, nowUs - atUs) / span.spanUs);
@@ -68,7 +73,7 @@ export function drawClientChart(surface: Surface, facts: ClientChartFacts): void
     lines: lines.flatMap((line, at) => {
       const points = buffers[at];
       if (points === undefined) return [];
-      const length = layoutSeries(clientSeries, line.field, space, points);
+      const length = layoutSeries(clientSeriesOf(session), line.field, space, points);
       return [{ ...line, points, length, colour: palette.colour[line.colour] }];
     }),
   });

@@ -1,7 +1,7 @@
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
-import { startClientSampling } from './clientSamples.ts';
 import { hasClientData } from './hasClientData.ts';
+import { clientSeriesOf } from './clientSamples.ts';
 
 const Clients = lazyComponent(() => import('./Clients.tsx').then((part) => part.Clients));
 
@@ -13,5 +13,5 @@ export const panel: Panel = {
   // A live run keeps the tab, because it explains why real clients are not charted.
   isFor: (run) => run.isLive || hasClientData(run),
   render: () => <Clients />,
-  startSampling: startClientSampling,
+  startSampling: clientSeriesOf,
 };

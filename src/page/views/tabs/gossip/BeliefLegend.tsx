@@ -1,8 +1,7 @@
 import { useT } from '../../shared/language/useT.ts';
 import { Belief } from '../../../../model/protocol/Frame.ts';
 import { isObserving, readBelief } from '../../../charts/failureDetection/beliefMatrix.ts';
-import { onFrame } from '../../../store/link/frameLoop.ts';
-import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
+import { LiveCanvas } from '../../shared/live/LiveCanvas.tsx';
 import styles from './BeliefLegend.module.css';
 import { useBeliefTable, type BeliefTable } from './beliefTable.ts';
 import { drawBeliefSign } from './drawBeliefSign.ts';
@@ -24,7 +23,6 @@ export function BeliefLegend() {
           <LiveCanvas
             hasText
             className={styles.sign}
-            subscribe={onFrame}
             stamp={() => String(belief)}
             draw={(surface) =>
               drawBeliefSign(surface, belief, [0, 0, surface.width, surface.height])

@@ -1,10 +1,9 @@
 import { useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { useT } from '../../shared/language/useT.ts';
-import { onFrame } from '../../../store/link/frameLoop.ts';
 import { hoverNode, selectionStore, selectEvent, selectNode } from '../../../store/selection.ts';
 import { DrawnSlider } from '../../../ui/DrawnSlider.tsx';
-import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
+import { LiveCanvas } from '../../shared/live/LiveCanvas.tsx';
 import { pointerOnDrawing, SMALL_TEXT_PX } from '../../../ui/textScale.ts';
 import styles from './BeliefMatrix.module.css';
 import { beliefTableStore, useBeliefTable } from './beliefTable.ts';
@@ -15,6 +14,8 @@ import { shortLabels } from './shortLabels.ts';
 import { useBeliefWords } from './useBeliefWords.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { traceStore } from '../../../store/trace.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface Cell {
   readonly row: number;
@@ -26,6 +27,7 @@ interface Cell {
  * columns. Hovering describes a cell, and a click or Enter opens the event that set it.
  */
 export function BeliefMatrix() {
+  const session = useSession();
   const t = useT();
   const [cell, setCell] = useState<Cell | null>(null);
   const count = useBeliefTable((table) => table?.order.length ?? 0);
@@ -39,11 +41,11 @@ export function BeliefMatrix() {
     const found = cellAt(matrixSpace(width, count), x, y);
     if (found?.row === cell?.row && found?.column === cell?.column) return;
     setCell(found);
-    hoverNode(found === null ? null : (table?.order[found.column] ?? null));
+    hoverNode(session, found === null ? null : (table?.order[found.column] ?? null));
   };
   const onKey = ({ key }: KeyboardEvent): boolean => {
     const next = moveCell(cell, key, count);
-    if (key === 'Enter' && cell !== null) open(table, cell);
+    if (key === 'Enter' && cell !== null) open(session, table, cell);
     else if (next === null) return false;
     else setCell(next);
     return true;
@@ -69,25 +71,24 @@ export function BeliefMatrix() {
             onPointerMove={onPointer}
             onPointerLeave={() => {
               setCell(null);
-              hoverNode(null);
+              hoverNode(session, null);
             }}
-            onPointerUp={() => cell !== null && open(table, cell)}
+            onPointerUp={() => cell !== null && open(session, table, cell)}
           >
             <LiveCanvas
               hasText
               className={styles.layer}
-              subscribe={onFrame}
               stamp={() => {
-                const version = beliefTableStore.getState().table?.version;
-                return `${text}/${version}/${cell?.row}/${cell?.column}/${selectionStore.getState().node}`;
+                const version = beliefTableStore.get(session).table?.version;
+                return `${text}/${version}/${cell?.row}/${cell?.column}/${selectionStore.get(session).node}`;
               }}
               draw={(surface) => {
-                const now = beliefTableStore.getState().table;
+                const now = beliefTableStore.get(session).table;
                 if (now === null) return;
-                const { node: selected } = selectionStore.getState();
+                const { node: selected } = selectionStore.get(session);
                 const labels = shortLabels(now.order.map(nameOf));
                 const labelOf = (at: number): string => labels[at] ?? '';
-                drawMatrix(surface, { table: now, t, labelOf, selected, focused: cell });
+                drawMatrix(session, surface, { table: now, t, labelOf, selected, focused: cell });
               }}
             />
           </div>
@@ -103,10 +104,10 @@ function scaled(px: number): string {
   return `calc(${px / SMALL_TEXT_PX} * var(--text-small))`;
 }
 
-function open(table: BeliefTable | null, { row, column }: Cell): void {
+function open(session: RunSession, table: BeliefTable | null, { row, column }: Cell): void {
   const observer = table?.order[row];
   const subject = table?.order[column];
-  if (observer !== undefined && subject !== undefined) openBelief(observer, subject);
+  if (observer !== undefined && subject !== undefined) openBelief(session, observer, subject);
 }
 
 /** Returns the cell that an arrow key moves to, or null for any other key. */
@@ -137,12 +138,12 @@ const BELIEF_EVENTS: ReadonlySet<string> = new Set([
  * Selects the trace event that set a cell of the matrix, which is the latest event of the row's
  * node about the column's node.
  */
-function openBelief(observer: number, subject: number): void {
-  selectNode(observer);
-  const { list } = traceStore.getState();
-  for (let at = list.firstIndexAt(runClock().nowUs + 1) - 1; at >= 0; at--) {
+function openBelief(session: RunSession, observer: number, subject: number): void {
+  selectNode(session, observer);
+  const { list } = traceStore.get(session);
+  for (let at = list.firstIndexAt(runClock(session).nowUs + 1) - 1; at >= 0; at--) {
     const event = list.events[at];
     if (event === undefined || event.node !== observer || !BELIEF_EVENTS.has(event.kind)) continue;
-    if (event.facts['subject'] === subject) return selectEvent(event.seq);
+    if (event.facts['subject'] === subject) return selectEvent(session, event.seq);
   }
 }

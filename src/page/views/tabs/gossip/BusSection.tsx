@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { formatBytes, formatInteger } from '../../../../model/base/formatQuantity.ts';
 import { heartbeatBytesPerNode, heartbeatRate } from '../../../../analysis/runs/heartbeatRates.ts';
-import { useRun } from '../../../store/run.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { useT } from '../../shared/language/useT.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Gossip.module.css';
 
 /** The heartbeats of a cluster that is too large for the mesh: how many, and what each one carries. */

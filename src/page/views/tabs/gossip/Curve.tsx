@@ -5,11 +5,11 @@ import { curvePath } from '../../../charts/failureDetection/suspicionCurve.ts';
 import type { AxisScale } from '../../../charts/time/placeTicks.ts';
 import { timeTicks } from '../../../charts/time/timeTicks.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { TimeAxis } from '../../shared/chart/TimeAxis.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import styles from './Curve.module.css';
 import type { Suspicion } from './useSuspicion.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 const COUNTS = ['flagged', 'failed'] as const;
 const TICK_GAP_EM = 6;

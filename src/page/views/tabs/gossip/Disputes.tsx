@@ -4,11 +4,13 @@ import { selectNode } from '../../../store/selection.ts';
 import { useBeliefTable } from './beliefTable.ts';
 import styles from './Disputes.module.css';
 import { useBeliefWords } from './useBeliefWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /**
  * Describes in text which nodes the running nodes disagree about in the failure detection matrix.
  */
 export function Disputes() {
+  const session = useSession();
   const t = useT();
   const disputes = useBeliefTable((table) => table?.disputes);
   const failed = useBeliefTable((table) => table?.failed) ?? [];
@@ -28,7 +30,11 @@ export function Disputes() {
       <ul>
         {disputes.map(({ subject, counts }) => (
           <li key={subject}>
-            <button type="button" className={styles.subject} onClick={() => selectNode(subject)}>
+            <button
+              type="button"
+              className={styles.subject}
+              onClick={() => selectNode(session, subject)}
+            >
               {t('gossip.verdict', { subject: nameOf(subject), list: countsText(counts) })}
             </button>
           </li>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { RunMesh } from '../../picture/mesh/RunMesh.tsx';
 import { useT } from '../../shared/language/useT.ts';
@@ -7,6 +7,7 @@ import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.t
 import styles from './Gossip.module.css';
 import { LargeClusterViews } from './LargeClusterViews.tsx';
 import { MeshSummary } from './MeshSummary.tsx';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Answers "What do the nodes tell each other?" in a cluster. */
 export function Gossip(): ReactNode {

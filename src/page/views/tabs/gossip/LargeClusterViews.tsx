@@ -20,6 +20,7 @@ import { useSuspicion, type Suspicion } from './useSuspicion.ts';
 import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../../shared/largeCluster/failureDetection/Statements.tsx';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The tab of a cluster that is too large for the mesh. */
 export function LargeClusterViews(): ReactNode {
@@ -55,6 +56,7 @@ function CurveSection({ suspicion }: { readonly suspicion: Suspicion | null }): 
 
 /** Shows groups of nodes with the same view, then the nodes of one group, then the selected node's flags. */
 function Groups(): ReactNode {
+  const session = useSession();
   const t = useT();
   const now = useDisagreement();
   const nameOf = useNameOf();
@@ -84,7 +86,7 @@ function Groups(): ReactNode {
                 cluster={cluster}
                 group={group}
                 isOpen={place === open}
-                onOpen={() => expandGroup(place)}
+                onOpen={() => expandGroup(session, place)}
               />
             ))}
             {gone > 0 && <p>{t('gossip.notRunning', { count: gone })}</p>}

@@ -3,7 +3,6 @@ import type { Rows } from '../../../../model/base/csv.ts';
 import { ALL_LINKS_MAX } from '../../../charts/mesh/layoutMesh.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { longestOf } from '../../picture/cards/Phrase.ts';
 import { NextNews } from '../../picture/mesh/panel/NextNews.tsx';
@@ -20,16 +19,22 @@ import { Disputes } from './Disputes.tsx';
 import styles from './Gossip.module.css';
 import { useContestedFailover } from './useContestedFailover.ts';
 import { useSuspicion } from './useSuspicion.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The mesh's panel while nothing is selected: who knows whom while the nodes meet, then who suspects whom, and then the race between replicas. */
 export function MeshSummary(): ReactNode {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [wantsTable, setWantsTable] = useState(false);
-  const generation = useRun((run) => run.generation);
+
   const isMeeting = useShownMesh((model) => Boolean(model?.pairs));
   const isMany = useRun(({ summary }) => (summary?.nodes.length ?? 0) > ALL_LINKS_MAX);
-  useEffect(() => onFrame(sampleBeliefs), []);
-  useEffect(() => forgetBeliefs, [generation]);
+  useEffect(
+    () => onFrame(workspace, (frame, timeMs) => sampleBeliefs(session, frame, timeMs)),
+    [workspace, session],
+  );
+  useEffect(() => () => forgetBeliefs(session), [session]);
   const hasCurve = isMany && !isMeeting;
   const contested = useContestedFailover();
   const toggle = (hasCurve || contested) && (
@@ -60,11 +65,12 @@ function TablePanel({
   toggle,
   isMeeting,
 }: PanelProps & { readonly isMeeting: boolean }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const title = t(isMeeting ? 'gossip.whoKnows' : 'gossip.whoSuspects');
   return (
-    <Frame name="beliefs" rows={() => beliefRows(nameOf)} {...{ title, toggle }}>
+    <Frame name="beliefs" rows={() => beliefRows(session, nameOf)} {...{ title, toggle }}>
       {isMeeting ? <Pairs /> : <Disputes />}
       <BeliefMatrix />
       <BeliefLegend />

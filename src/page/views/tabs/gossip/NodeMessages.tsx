@@ -1,9 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { useStore } from 'zustand';
 import { formatClock } from '../../../../model/base/formatTime.ts';
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { selectedMessageStore, watchSelectedMessage } from '../../picture/mesh/meshSelection.ts';
@@ -12,6 +10,7 @@ import { MessagePanel } from '../../picture/mesh/panel/MessagePanel.tsx';
 import { useDetails } from '../../picture/mesh/panel/useDetails.ts';
 import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
 import { useT } from '../../shared/language/useT.ts';
+import { useRun, useScopedStore, useSession } from '../../../store/session/context.ts';
 import styles from './Gossip.module.css';
 
 const PERIOD_US = 2 * SECOND_US;
@@ -19,14 +18,15 @@ const MESSAGES_MAX = 20;
 
 /** The selected node's recent messages, in a cluster that is too large for the mesh. */
 export function NodeMessages(): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const message = useStore(selectedMessageStore, (state) => state.message);
+  const message = useScopedStore(selectedMessageStore, (state) => state.message);
   const node = useListedNode();
   // Recording the messages replays the run, which would slow down a large one that is playing.
   const pausedUs = useRun(({ transport }) => (transport.playing ? null : transport.nowUs));
-  useEffect(watchSelectedMessage, []);
+  useEffect(() => watchSelectedMessage(session), [session]);
   const hasNode = cards[node] !== undefined;
   const title = hasNode ? t('gossip.messagesOf', { name: nameOf(node) }) : t('gossip.messages');
   const controls = (
@@ -35,7 +35,7 @@ export function NodeMessages(): ReactNode {
       cards={cards}
       node={hasNode ? node : -1}
       {...(!hasNode && { none: t('gossip.chooseNode') })}
-      onChoose={(one) => selectNode(one < 0 ? null : one)}
+      onChoose={(one) => selectNode(session, one < 0 ? null : one)}
     />
   );
   return (

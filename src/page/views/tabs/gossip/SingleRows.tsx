@@ -16,6 +16,7 @@ import {
   type Disagreement,
 } from '../../shared/largeCluster/failureDetection/disagreement.ts';
 import { formatStatement } from '../../shared/largeCluster/failureDetection/formatStatement.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 const FIRST_ROWS = 8;
 
@@ -46,6 +47,7 @@ interface NodeProps {
 }
 
 function Row({ now, node }: NodeProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const isSelected = useSelection((selection) => selection.node === node);
@@ -54,7 +56,7 @@ function Row({ now, node }: NodeProps) {
   const sentences = row.statements.map((one) => formatStatement(t, cluster, one));
   return (
     <li>
-      <button type="button" aria-pressed={isSelected} onClick={() => selectNode(node)}>
+      <button type="button" aria-pressed={isSelected} onClick={() => selectNode(session, node)}>
         {nameOf(node)}
       </button>
       <GroupArea now={now} row={row} className={styles.strip} />

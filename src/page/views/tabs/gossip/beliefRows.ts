@@ -4,6 +4,7 @@ import type { CsvCell, Rows } from '../../../../model/base/csv.ts';
 import { isObserving, readBelief } from '../../../charts/failureDetection/beliefMatrix.ts';
 import { Belief } from '../../../../model/protocol/Frame.ts';
 import { beliefTableStore } from './beliefTable.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 type NameOf = (node: number) => string;
 
@@ -11,8 +12,8 @@ const HEAD = ['observer', 'subject', 'belief', 'linked'];
 const NAMES = new Map<number, string>(Object.entries(Belief).map(([name, code]) => [code, name]));
 
 /** Returns each running node's view of every other node, as rows for CSV export. */
-export function beliefRows(nameOf: NameOf): Rows {
-  const { table } = beliefTableStore.getState();
+export function beliefRows(session: RunSession, nameOf: NameOf): Rows {
+  const { table } = beliefTableStore.get(session);
   if (table === null) return [HEAD];
   const { beliefs, nodeCount } = table;
   const nodes = Array.from({ length: nodeCount }, (_, node) => node);

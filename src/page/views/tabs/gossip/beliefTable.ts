@@ -3,8 +3,6 @@
  * simulation's state snapshot whenever the matrix changes.
  */
 import type { Beliefs } from '../../../../model/protocol/Beliefs.ts';
-import { createStore } from 'zustand/vanilla';
-import { useStore } from 'zustand';
 import {
   countBeliefs,
   isDisputed,
@@ -13,8 +11,10 @@ import {
 import type { BeliefCounts } from '../../../charts/failureDetection/beliefMatrix.ts';
 import { NodeField } from '../../../../model/protocol/Frame.ts';
 import type { FrameView } from '../../../../model/protocol/Frame.ts';
-import { runStore } from '../../../store/run.ts';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { createRunStore, perRun } from '../../../store/session/scoped.ts';
+import { useScopedStore } from '../../../store/session/context.ts';
 
 export interface BeliefTable {
   readonly nodeCount: number;
@@ -34,27 +34,28 @@ export interface BeliefTable {
 
 const PERIOD_MS = 100;
 
-export const beliefTableStore = createStore<{ readonly table: BeliefTable | null }>()(() => ({
+export const beliefTableStore = createRunStore<{ readonly table: BeliefTable | null }>(() => ({
   table: null,
 }));
 
 export function useBeliefTable<T>(select: (table: BeliefTable | null) => T): T {
-  return useStore(beliefTableStore, (state) => select(state.table));
+  return useScopedStore(beliefTableStore, (state) => select(state.table));
 }
 
-let lastMs = Number.NEGATIVE_INFINITY;
+const samplingOf = perRun(() => ({ lastMs: Number.NEGATIVE_INFINITY }));
 
 /**
  * Copies the failure detection matrix from the simulation's state snapshot. It is called on every
  * animation frame while the panel is visible.
  */
-export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
-  const { summary } = runStore.getState();
+export function sampleBeliefs(session: RunSession, frame: FrameView | null, timeMs: number): void {
+  const sampling = samplingOf(session);
+  const { summary } = session.state;
   if (frame === null || summary === null || frame.beliefs.length === 0) return;
-  if (timeMs - lastMs < PERIOD_MS) return;
-  lastMs = timeMs;
+  if (timeMs - sampling.lastMs < PERIOD_MS) return;
+  sampling.lastMs = timeMs;
   const nodeCount = Math.floor(frame.nodes.length / NodeField.size);
-  const { table } = beliefTableStore.getState();
+  const { table } = beliefTableStore.get(session);
   const isPresent = (node: number): boolean => !isRemoved(summary.nodes[node]);
   const order = matrixOrder(nodeCount, summary.shards).filter(isPresent);
   if (table?.order.length === order.length && isSame(table, frame)) return;
@@ -69,11 +70,11 @@ export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
     .map(({ subject }) => subject);
   const version = (table?.version ?? 0) + 1;
   const next = { nodeCount, beliefs, nodes, order, disputes, failed, version };
-  beliefTableStore.setState({ table: next });
+  beliefTableStore.set(session, { table: next });
 }
 
-export function forgetBeliefs(): void {
-  beliefTableStore.setState({ table: null });
+export function forgetBeliefs(session: RunSession): void {
+  beliefTableStore.set(session, { table: null });
 }
 
 /** Counts, for each node, how many running nodes have set each flag on it. */

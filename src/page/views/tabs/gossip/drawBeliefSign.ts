@@ -1,8 +1,8 @@
 /** Draws one cell of the matrix. States differ in shape or text as well as in colour. */
 import { Belief } from '../../../../model/protocol/Frame.ts';
-import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import type { ColourName } from '../../../ui/palette.ts';
 import { withAlpha } from '../../../ui/withAlpha.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 export type SignBox = readonly [x: number, y: number, width: number, height: number];
 

@@ -4,14 +4,14 @@ import { labelledPlaces } from '../../../charts/failureDetection/labelledPlaces.
 import { shardMark } from '../../../charts/shardMark.ts';
 import type { T } from '../../shared/language/useT.ts';
 import { Belief, NodeField, NodeRole } from '../../../../model/protocol/Frame.ts';
-import { runStore } from '../../../store/run.ts';
-import type { Surface } from '../../../ui/LiveCanvas.tsx';
 import { SMALL_TEXT_PX } from '../../../ui/textScale.ts';
 import { withAlpha } from '../../../ui/withAlpha.ts';
 import type { BeliefTable } from './beliefTable.ts';
 import { drawBeliefSign, drawDashes, RADIUS_PX, type SignBox } from './drawBeliefSign.ts';
 import { matrixSpace, type MatrixSpace } from './matrixSpace.ts';
 import { beliefWord } from './useBeliefWords.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 const LABEL_PADDING_PX = 8;
 /** The index of the row and of the column that hold the names. */
@@ -26,12 +26,12 @@ export interface MatrixFacts {
   readonly focused: { readonly row: number; readonly column: number } | null;
 }
 
-export function drawMatrix(surface: Surface, facts: MatrixFacts): void {
+export function drawMatrix(session: RunSession, surface: Surface, facts: MatrixFacts): void {
   const { table, selected, focused } = facts;
   const space = matrixSpace(surface.width, table.order.length);
-  drawColumnNames(surface, facts, space);
+  drawColumnNames(session, surface, facts, space);
   for (const [row, node] of table.order.entries()) {
-    drawName(surface, facts, row, cellBox(space, row, NAMES));
+    drawName(session, surface, facts, row, cellBox(space, row, NAMES));
     drawRow(surface, facts, space, row);
     if (node === selected) drawOutline(surface, cellBox(space, row, NAMES));
   }
@@ -87,7 +87,12 @@ function rankLabel({ table, selected, labelOf }: MatrixFacts, node: number, at: 
 }
 
 /** If the columns are narrower than the names, only some columns are named. */
-function drawColumnNames(surface: Surface, facts: MatrixFacts, space: MatrixSpace): void {
+function drawColumnNames(
+  session: RunSession,
+  surface: Surface,
+  facts: MatrixFacts,
+  space: MatrixSpace,
+): void {
   const { context: c, palette } = surface;
   const ranks = facts.table.order.map((node, at) => rankLabel(facts, node, at));
   c.font = `600 ${SMALL_TEXT_PX}px ${palette.sans}`;
@@ -96,12 +101,13 @@ function drawColumnNames(surface: Surface, facts: MatrixFacts, space: MatrixSpac
     const [x, y, cellPx, height] = cellBox(space, NAMES, at);
     const width = Math.max(cellPx, (widths[at] ?? 0) - 2);
     const left = Math.min(x + (cellPx - width) / 2, surface.width - width);
-    drawName(surface, facts, at, [left, y, width, height]);
+    drawName(session, surface, facts, at, [left, y, width, height]);
   }
 }
 
 /** As on the cards, a master is filled, a replica is tinted, and a stopped node is dashed. */
 function drawName(
+  session: RunSession,
   surface: Surface,
   { table, labelOf }: MatrixFacts,
   at: number,
@@ -110,7 +116,7 @@ function drawName(
   const { context: c, palette } = surface;
   const [x, y, width, height] = box;
   const node = table.order[at] ?? 0;
-  const shard = runStore.getState().summary?.nodes[node]?.originalShard ?? 0;
+  const shard = session.state.summary?.nodes[node]?.originalShard ?? 0;
   const hue = palette.shard[shardMark(shard).hue] ?? palette.colour['ink-2'];
   const isRunning = isObserving(table.nodes, node);
   const isMaster = table.nodes[node * NodeField.size + NodeField.role] === NodeRole.master;

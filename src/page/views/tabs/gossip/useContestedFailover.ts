@@ -1,7 +1,7 @@
 import { failoversOf } from '../../../../model/protocol/failover/episodeSources.ts';
 import type { ClusterFailover } from '../../../../model/protocol/failover/Failover.ts';
-import { useRun } from '../../../store/run.ts';
 import { useFailureSubject } from '../../../store/subject.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Returns the failover that the picture follows, or else the latest one, if several replicas could stand in it. */
 export function useContestedFailover(): ClusterFailover | null {

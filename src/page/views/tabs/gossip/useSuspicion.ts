@@ -1,15 +1,15 @@
 import { failoversOf } from '../../../../model/protocol/failover/episodeSources.ts';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import {
   listSuspects,
   suspicionCurve,
   type Suspect,
   type SuspicionCurve,
 } from '../../../charts/failureDetection/suspicionCurve.ts';
-import { useRun } from '../../../store/run.ts';
 import { useFailureSubject } from '../../../store/subject.ts';
 import { useTrace } from '../../../store/trace.ts';
 import { FollowedModel } from '../../shared/runData/FollowedModel.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 export interface Suspicion {
   readonly node: number;
@@ -22,7 +22,8 @@ export interface Suspicion {
 
 /** Returns the latest suspicion, by default that of the picture's subject or of a master, or null if no node has been suspected. */
 export function useSuspicion(): Suspicion | null {
-  const [followed] = useState(() => new FollowedModel());
+  const session = useSession();
+  const followed = useMemo(() => new FollowedModel(session), [session]);
   const [chosen, choose] = useState(-1);
   const summary = useRun((run) => run.summary);
   const subject = useFailureSubject();

@@ -2,10 +2,11 @@ import { memo } from 'react';
 import { formatClock } from '../../../../model/base/formatTime.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { Delivery } from '../../../../model/protocol/Capture.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
 import styles from './Diagram.module.css';
 import type { PlacedArrow } from './layoutSequence.ts';
 import { deliveryText, routeText } from '../../shared/messages/messageText.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 interface ArrowProps {
   readonly arrow: PlacedArrow;
@@ -30,6 +31,7 @@ export const Arrow = memo(function Arrow({
   arrow: { message, label, start, end },
   emphasis,
 }: ArrowProps) {
+  const session = useSession();
   const t = useT();
   const degrees = (Math.atan2(end[1] - start[1], end[0] - start[0]) * 180) / Math.PI;
   return (
@@ -46,7 +48,7 @@ export const Arrow = memo(function Arrow({
       <title>
         {[
           label,
-          routeText(message, nameOf, t),
+          routeText(message, namesOf(session), t),
           formatClock(message.sentUs),
           deliveryText(message, t),
         ].join(', ')}

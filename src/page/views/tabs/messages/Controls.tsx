@@ -16,6 +16,7 @@ import styles from './Messages.module.css';
 import { RECENT_US } from './periods.ts';
 import type { Sequence } from './Sequence.ts';
 import type { PeriodChoice } from './usePeriod.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 export function PeriodSelect({
   choice,
@@ -24,6 +25,7 @@ export function PeriodSelect({
   readonly choice: PeriodChoice;
   readonly cards: readonly NodeSummary[];
 }) {
+  const session = useSession();
   const t = useT();
   const { periods, period, node, choosePeriod, chooseNode } = choice;
   return (
@@ -38,7 +40,7 @@ export function PeriodSelect({
             {master === null
               ? t('messages.recent', { seconds: RECENT_US / 1_000_000 })
               : t('messages.failover', {
-                  master: nameOf(master),
+                  master: nameOf(session, master),
                   at: formatClock(fromUs, 100_000),
                 })}
           </option>

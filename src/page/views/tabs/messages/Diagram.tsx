@@ -8,7 +8,6 @@ import {
   type RefObject,
 } from 'react';
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import { pointerOnDrawing, useTextScale } from '../../../ui/textScale.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { Arrow, arrowId } from './Arrow.tsx';
@@ -24,6 +23,7 @@ import { LaneNames, Lifelines } from './Lifelines.tsx';
 import { placeLabels } from './placeLabels.ts';
 import type { Sequence } from './Sequence.ts';
 import type { MessageSelection } from './useMessageSelection.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 interface DiagramProps {
   readonly sequence: Sequence;

@@ -3,6 +3,7 @@ import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import styles from './Diagram.module.css';
 import type { SequenceLayout } from './layoutSequence.ts';
 import type { Sequence } from './Sequence.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface Props {
   readonly sequence: Sequence;
@@ -11,6 +12,7 @@ interface Props {
 
 /** The background of the diagram: the folds, each node's lifeline, and a dot for each note. */
 export function Lifelines({ sequence: { capture, lanes, notes }, layout: { time, point } }: Props) {
+  const session = useSession();
   return (
     <g aria-hidden>
       {time.folds.map(({ fromPx, toPx }) => {
@@ -37,7 +39,7 @@ export function Lifelines({ sequence: { capture, lanes, notes }, layout: { time,
             key={`${lane}/${at}`}
             className={styles.lifeline}
             data-state={state}
-            style={hueOfNode(node ?? -1)}
+            style={hueOfNode(session, node ?? -1)}
             d={`M${point(time.at(atUs), lane).join()}L${point(time.at(changes[at + 1]?.atUs ?? capture.toUs), lane).join()}`}
           />
         ));

@@ -6,8 +6,6 @@ import type { CapturedMessage } from '../../../../model/protocol/Capture.ts';
 import { describeContent } from '../../shared/labels/describeContent.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
-import { runStore } from '../../../store/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { eventText } from '../../shared/labels/eventText.ts';
 import { shardNamer } from '../../shared/labels/shardNamer.ts';
@@ -20,6 +18,8 @@ import {
 import styles from './Messages.module.css';
 import { deliveryText, routeText, shortLabel } from '../../shared/messages/messageText.ts';
 import type { MessageSelection } from './useMessageSelection.ts';
+import { useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 /** The selected message: its delivery, the faults that apply to it, its content and its causes. */
 export const MessageDetails = memo(function MessageDetails({
@@ -27,6 +27,7 @@ export const MessageDetails = memo(function MessageDetails({
 }: {
   readonly selection: MessageSelection;
 }) {
+  const session = useSession();
   const t = useT();
   const isInLesson = useLesson(isLessonOpen);
   const { message, causes, select, step } = selection;
@@ -34,7 +35,7 @@ export const MessageDetails = memo(function MessageDetails({
   return (
     <section className={styles.details} aria-label={t('messages.details')}>
       <header>
-        <h2>{routeText(message, nameOf, t)}</h2>
+        <h2>{routeText(message, namesOf(session), t)}</h2>
         <IconButton
           label={t('messages.previous')}
           icon={<ChevronUp size={16} />}
@@ -82,13 +83,17 @@ function MessageFaults({ message }: { readonly message: CapturedMessage }): Reac
 }
 
 function CauseList({ causes: { events, messages } }: { readonly causes: Causes }) {
+  const session = useSession();
   const t = useT();
-  const letterOf = shardNamer(runStore.getState().summary);
+  const letterOf = shardNamer(session.state.summary);
   const rows = [
-    ...events.map((event) => ({ atUs: event.atUs, text: eventText(event, nameOf, letterOf, t) })),
+    ...events.map((event) => ({
+      atUs: event.atUs,
+      text: eventText(session, event, namesOf(session), letterOf, t),
+    })),
     ...messages.map((one) => ({
       atUs: one.sentUs,
-      text: `${routeText(one, nameOf, t)} · ${shortLabel(one, nameOf, t)}`,
+      text: `${routeText(one, namesOf(session), t)} · ${shortLabel(one, namesOf(session), t)}`,
     })),
   ].toSorted((a, b) => a.atUs - b.atUs);
   if (rows.length === 0) return <p>{t('messages.noCauses')}</p>;

@@ -2,7 +2,6 @@ import { useMemo, useRef, useState } from 'react';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { MESSAGE_GROUPS, type MessageGroup } from '../../../../model/protocol/Capture.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
-import { useRun } from '../../../store/run.ts';
 import { DiagramTools, GroupFilter, PeriodSelect } from './Controls.tsx';
 import { Diagram } from './Diagram.tsx';
 import { MessageDetails } from './MessageDetails.tsx';
@@ -11,17 +10,19 @@ import { buildSequence } from './Sequence.ts';
 import { useCapture, type CaptureState } from './useCapture.ts';
 import { useMessageSelection } from './useMessageSelection.ts';
 import { usePeriod } from './usePeriod.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const WITHOUT_HEARTBEATS = MESSAGE_GROUPS.filter((group) => group !== 'heartbeats');
 
 /** The Messages tab: a sequence diagram, and the details of the selected message. */
 export function Messages() {
   const summary = useRun((run) => run.summary);
-  const generation = useRun((run) => run.generation);
-  return summary && <RunMessages key={generation} summary={summary} />;
+  const visitId = useRun((run) => run.visitId);
+  return summary && <RunMessages key={visitId} summary={summary} />;
 }
 
 function RunMessages({ summary }: { readonly summary: RunSummary }) {
+  const session = useSession();
   const t = useT();
   const choice = usePeriod(summary);
   const [groups, setGroups] = useState<readonly MessageGroup[]>(WITHOUT_HEARTBEATS);
@@ -35,8 +36,8 @@ function RunMessages({ summary }: { readonly summary: RunSummary }) {
   const capture = answer?.ok === true ? answer.value : null;
   const { nodes } = summary;
   const sequence = useMemo(
-    () => capture && buildSequence(capture, nodes, groups, t),
-    [capture, nodes, groups, t],
+    () => capture && buildSequence(session, capture, nodes, groups, t),
+    [session, capture, nodes, groups, t],
   );
   const selection = useMessageSelection(sequence, trail, setTrail);
   const hasArrows = sequence !== null && sequence.arrows.length > 0;

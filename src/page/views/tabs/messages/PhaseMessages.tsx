@@ -1,7 +1,6 @@
 import { X } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { MESSAGE_GROUPS } from '../../../../model/protocol/Capture.ts';
-import { useRun } from '../../../store/run.ts';
 import { endPhaseReplay, type ReplayedPhase } from '../../../store/time/replayPhase.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { useT } from '../../shared/language/useT.ts';
@@ -13,6 +12,7 @@ import { buildSequence } from './Sequence.ts';
 import { useCapture } from './useCapture.ts';
 import { useMessageSelection } from './useMessageSelection.ts';
 import { shownNodes } from './usePeriod.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const GROUPS = MESSAGE_GROUPS.filter((group) => group !== 'heartbeats');
 /** A phase ends with an event, whose messages arrive a little later. */
@@ -22,6 +22,7 @@ const LENGTH_US_MAX = 30_000_000;
 
 /** The sequence diagram of a replayed phase, below the picture. */
 export function PhaseMessages({ phase }: { readonly phase: ReplayedPhase }): ReactNode {
+  const session = useSession();
   const t = useT();
   const picture = useRef<HTMLDivElement>(null);
   const [trail, setTrail] = useState<readonly string[]>([]);
@@ -29,13 +30,13 @@ export function PhaseMessages({ phase }: { readonly phase: ReplayedPhase }): Rea
   const query = {
     fromUs: Math.max(0, phase.startUs - MARGIN_US, phase.endUs - LENGTH_US_MAX),
     toUs: phase.endUs + MARGIN_US,
-    nodes: useState(() => shownNodes(phase.startUs))[0],
+    nodes: useState(() => shownNodes(session, phase.startUs))[0],
   };
   const { answer, isCurrent } = useCapture(query, phase.name);
   const capture = answer?.ok === true ? answer.value : null;
   const sequence = useMemo(
-    () => capture && buildSequence(capture, nodes ?? [], GROUPS, t),
-    [capture, nodes, t],
+    () => capture && buildSequence(session, capture, nodes ?? [], GROUPS, t),
+    [session, capture, nodes, t],
   );
   const selection = useMessageSelection(sequence, trail, setTrail);
   return (
@@ -51,7 +52,7 @@ export function PhaseMessages({ phase }: { readonly phase: ReplayedPhase }): Rea
           <IconButton
             label={t('messages.closePhase')}
             icon={<X size={16} />}
-            onClick={endPhaseReplay}
+            onClick={() => endPhaseReplay(session)}
           />
         </div>
         <div className={styles.body}>

@@ -6,6 +6,7 @@ import { nameAt, isRemoved } from '../../../../model/protocol/deployment.ts';
 import { CLIENT_END } from '../../../../model/protocol/Frame.ts';
 import type { NodeSummary } from '../../../../model/protocol/Summary.ts';
 import { noteText, shortLabel } from '../../shared/messages/messageText.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 export interface Lane {
   readonly name: string;
@@ -38,6 +39,7 @@ export interface Sequence {
 const VOTER_LANES_MAX = 4;
 
 export function buildSequence(
+  session: RunSession,
   capture: Capture,
   cards: readonly NodeSummary[],
   groups: readonly MessageGroup[],
@@ -71,7 +73,7 @@ export function buildSequence(
     label: shortLabel(message, nameOf, t),
   }));
   const notes = capture.events.flatMap((event) => {
-    const text = named.includes(event.node) ? noteText(event, nameOf, t) : null;
+    const text = named.includes(event.node) ? noteText(session, event, nameOf, t) : null;
     return text === null
       ? []
       : [{ seq: event.seq, atUs: event.atUs, lane: laneOf(event.node), text }];

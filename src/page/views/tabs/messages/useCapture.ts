@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Capture, CaptureQuery } from '../../../../model/protocol/Capture.ts';
 import type { Answer } from '../../../../model/protocol/messages.ts';
-import { askHost } from '../../../store/link/link.ts';
-import { historyKeyOf, useRun } from '../../../store/run.ts';
+import { historyKeyOf } from '../../../store/run.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** During playback, a capture is followed by a pause of at least this length. */
 const PAUSE_MS_MIN = 500;
@@ -22,6 +22,7 @@ export interface CaptureState {
  * @param heldId a capture that contains this message is not updated
  */
 export function useCapture(query: CaptureQuery, periodKey: string, heldId?: string): CaptureState {
+  const session = useSession();
   const subject = `${useRun(historyKeyOf)}/${periodKey}/${query.nodes.join()}`;
   const isPlaying = useRun(({ transport }) => transport.playing);
   const [shown, setShown] = useState({
@@ -48,7 +49,7 @@ export function useCapture(query: CaptureQuery, periodKey: string, heldId?: stri
     const load = async (): Promise<void> => {
       const asked = latest.current;
       const startMs = performance.now();
-      const answer = await askHost('messages.capture', asked);
+      const answer = await session.ask('messages.capture', asked);
       const endMs = performance.now();
       const nextMs = endMs + Math.max(PAUSE_MS_MIN, PAUSE_FACTOR * (endMs - startMs));
       if (isWanted) setShown({ subject, times: timesOf(asked), nextMs, answer });
@@ -58,8 +59,8 @@ export function useCapture(query: CaptureQuery, periodKey: string, heldId?: stri
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [subject, wanted, dueMs]);
-  useEffect(() => () => void askHost('messages.capture', null), []);
+  }, [session, subject, wanted, dueMs]);
+  useEffect(() => () => void session.ask('messages.capture', null), [session]);
   return { answer: isSameSubject ? shown.answer : null, isCurrent };
 }
 

@@ -2,9 +2,10 @@ import { useMemo, type KeyboardEvent } from 'react';
 import type { CapturedMessage } from '../../../../model/protocol/Capture.ts';
 import { requestOrNotify } from '../../../store/actions.ts';
 import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
-import { runStore } from '../../../store/run.ts';
 import { causesOf, type Causes } from '../../shared/messages/causes.ts';
 import type { Sequence } from './Sequence.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 export interface MessageSelection {
   readonly message: CapturedMessage | undefined;
@@ -20,6 +21,7 @@ export function useMessageSelection(
   trail: readonly string[],
   setTrail: (trail: readonly string[]) => void,
 ): MessageSelection {
+  const session = useSession();
   return useMemo(() => {
     const shown = sequence?.arrows.map((arrow) => arrow.message) ?? [];
     const at = shown.findIndex(({ id }) => id === trail.at(-1));
@@ -28,7 +30,7 @@ export function useMessageSelection(
       sequence && message ? causesOf(sequence.capture, message) : { events: [], messages: [] };
     const select = (chosen: CapturedMessage | undefined): void => {
       setTrail(chosen === undefined ? [] : [chosen.id]);
-      if (chosen !== undefined) pause();
+      if (chosen !== undefined) pause(session);
     };
     const first = shown.find(({ group }) => group === 'votes') ?? shown[0];
     const step = (by: number): void => select(message ? (shown[at + by] ?? message) : first);
@@ -49,12 +51,12 @@ export function useMessageSelection(
       act();
     };
     return { message, causes, select, step, onKeyDown };
-  }, [sequence, trail, setTrail]);
+  }, [session, sequence, trail, setTrail]);
 }
 
 /** Pauses playback, so that the selected message stays in the diagram. */
-function pause(): void {
-  const { transport, isLive } = runStore.getState();
-  if (transport.playing && !isLive && !isLessonOpen(lessonStore.getState()))
-    void requestOrNotify('transport.pause', null);
+function pause(session: RunSession): void {
+  const { transport, isLive } = session.state;
+  if (transport.playing && !isLive && !isLessonOpen(lessonStore.get(session.workspace)))
+    void requestOrNotify(session, 'transport.pause', null);
 }

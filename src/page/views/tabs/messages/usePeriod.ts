@@ -6,7 +6,8 @@ import type { RunSummary } from '../../../../model/protocol/Summary.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { listPeriods, type MessagePeriod } from './periods.ts';
 import { latestSummary } from '../../shared/runData/latestSummary.ts';
-import { runStore } from '../../../store/run.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** A run with more data nodes than this is shown one shard at a time. */
 const LANES_MAX = 15;
@@ -23,21 +24,22 @@ export interface PeriodChoice {
 
 /** Chooses what to capture. The default is the latest failover, in the shard of its master. */
 export function usePeriod(summary: RunSummary): PeriodChoice {
+  const session = useSession();
   const [key, setKey] = useState('');
   const [chosen, chooseNode] = useState<number | null>(null);
   useEffect(
     () =>
-      selectionStore.subscribe(({ node }, before) => {
+      selectionStore.subscribe(session, ({ node }, before) => {
         if (node !== before.node) chooseNode(node);
       }),
-    [],
+    [session],
   );
   const periods = listPeriods(summary);
   const period =
     periods.find((one) => one.key === key) ??
     must(periods.at(-1), 'the recent past is always listed');
   const node = hasManyLanes(summary)
-    ? (chosen ?? period.master ?? selectionStore.getState().node ?? 0)
+    ? (chosen ?? period.master ?? selectionStore.get(session).node ?? 0)
     : null;
   const nodes = node === null ? [] : shardNodes(summary, node);
   const choosePeriod = (next: string): void => {
@@ -55,9 +57,9 @@ export function usePeriod(summary: RunSummary): PeriodChoice {
 }
 
 /** Returns the nodes to capture for a phase that begins at this time: all, or those of its failover's shard. */
-export function shownNodes(startUs: number): readonly number[] {
-  const { summary: atCursor } = runStore.getState();
-  const summary = atCursor && latestSummary(atCursor);
+export function shownNodes(session: RunSession, startUs: number): readonly number[] {
+  const { summary: atCursor } = session.state;
+  const summary = atCursor && latestSummary(session, atCursor);
   const episode = summary?.episodes.find(({ phases }) =>
     phases.some((one) => one.startUs === startUs),
   );

@@ -1,6 +1,6 @@
-import { useRun } from '../../../store/run.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { RunPicture } from '../../picture/cards/Picture.tsx';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Overview.module.css';
 
 const OperationBar = lazyComponent(() =>

@@ -9,8 +9,8 @@ export const panel: Panel = {
   tab: 'Overview',
   place: { at: 'centre', key: '1' },
   render: () => <Overview />,
-  commands: (t) =>
-    (isLessonOpen(lessonStore.getState()) ? [] : SUBJECTS).map((subject) => ({
+  commands: (t, { workspace }) =>
+    (isLessonOpen(lessonStore.get(workspace)) ? [] : SUBJECTS).map((subject) => ({
       name: t(`overview.subject_${subject}`),
       run: () => chooseSubject(subject),
     })),

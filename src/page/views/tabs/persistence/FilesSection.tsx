@@ -10,6 +10,7 @@ import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Persistence.module.css';
 import { isInAofFolder } from './placeWords.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface FilesSectionProps {
   readonly view: DurabilityView;
@@ -18,15 +19,17 @@ interface FilesSectionProps {
 
 /** Lists a node's files, which are downloaded and uploaded in the format of a real server. */
 export function FilesSection({ view: { node, files, process }, name }: FilesSectionProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const allows = useAllows();
   const controls = (
     <>
       {process && offers(allows, 'BGSAVE') && (
-        <Button onClick={() => void typeAt(node, 'BGSAVE')}>{t('disk.save')}</Button>
+        <Button onClick={() => void typeAt(session, node, 'BGSAVE')}>{t('disk.save')}</Button>
       )}
       {offers(allows, 'files.give') && (
-        <Button title={t('disk.giveHint')} onClick={() => chooseFilesFor(node)}>
+        <Button title={t('disk.giveHint')} onClick={() => chooseFilesFor(workspace, node)}>
           {t('disk.give')}
         </Button>
       )}
@@ -41,12 +44,12 @@ export function FilesSection({ view: { node, files, process }, name }: FilesSect
       )}
       <div className={styles.downloads}>
         {files.some(isInAofFolder) && (
-          <Button look="quiet" onClick={() => void downloadFolder(node, name)}>
+          <Button look="quiet" onClick={() => void downloadFolder(workspace, node, name)}>
             <Download size={14} aria-hidden /> {t('disk.getFolder')}
           </Button>
         )}
         {!files.every(isInAofFolder) && (
-          <Button look="quiet" onClick={() => void downloadDump(node, name)}>
+          <Button look="quiet" onClick={() => void downloadDump(workspace, node, name)}>
             <Download size={14} aria-hidden /> {t('disk.getDump')}
           </Button>
         )}

@@ -4,7 +4,6 @@ import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { FAULT_ACTION_SPECS } from '../../../store/faultActions.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { runFault } from '../../../store/runFault.ts';
 import { selectNode } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
@@ -16,9 +15,11 @@ import {
   listFailures,
   type KeptRow,
 } from './keptWords.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './Persistence.module.css';
 
 export function KeptSection({ view }: { readonly view: DurabilityView }) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const allows = useAllows();
@@ -35,8 +36,8 @@ export function KeptSection({ view }: { readonly view: DurabilityView }) {
   ];
   const apply = ({ action, nodes }: KeptRow): void => {
     // Without a selection, the tab would move on to a master that is still running.
-    selectNode(view.node);
-    void runFault(action, nodes);
+    selectNode(session, view.node);
+    void runFault(session, action, nodes);
   };
   return (
     <BoardSection title={t('disk.keep', { name: nameOf(view.node) })}>

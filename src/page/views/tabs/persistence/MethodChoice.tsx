@@ -7,17 +7,22 @@ import {
 import { giveTogether } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
+import { useSession } from '../../../store/session/context.ts';
 
 const DEFAULT_SAVE_RULES = '3600 1 300 100 60 10000';
 
 /** Changes the configuration files too, because a restart would otherwise ignore a new AOF. */
 export function MethodChoice({ process }: { readonly process: PersistingProcess }) {
+  const session = useSession();
   const t = useT();
   if (!offers(useAllows(), 'setting.set'))
     return <span>{t('disk.methodIs', { method: t(`disk.method_${process.method}`) })}</span>;
   const choose = (method: PersistenceMethod): void => {
     const settings = Object.entries(settingsFor(method, process.hasSaveRules));
-    void giveTogether(settings.map(([name, value]) => ({ type: 'setting.set', name, value })));
+    void giveTogether(
+      session,
+      settings.map(([name, value]) => ({ type: 'setting.set', name, value })),
+    );
   };
   return (
     <Segmented

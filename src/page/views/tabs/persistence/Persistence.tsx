@@ -4,7 +4,6 @@ import { hidesCause } from '../../../store/challenge/rules.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { ServerChoice, useShownServer } from '../../shared/controls/ServerChoice.tsx';
@@ -12,15 +11,17 @@ import { FilesSection } from './FilesSection.tsx';
 import { KeptSection } from './KeptSection.tsx';
 import { MethodChoice } from './MethodChoice.tsx';
 import { Places } from './Places.tsx';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 
 /** Shows where one node's writes are, and which of them it would keep after a failure. */
 export function Persistence() {
+  const workspace = useWorkspace();
   const t = useT();
   const nameOf = useNameOf();
   const node = useShownServer();
   useEffect(
-    () => (node === null ? undefined : subscribeToSections({ durabilityOf: node })),
-    [node],
+    () => (node === null ? undefined : subscribeToSections(workspace, { durabilityOf: node })),
+    [workspace, node],
   );
   const view = useRun((run) => run.summary?.durability);
   const isCauseHidden = useLesson(hidesCause);

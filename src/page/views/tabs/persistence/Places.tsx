@@ -6,6 +6,7 @@ import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
 import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import styles from './Persistence.module.css';
 import { describeArrow, explainPlaces, groupWrites, PLACES, type DataPlace } from './placeWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface PlacesProps {
   readonly view: DurabilityView;
@@ -16,11 +17,12 @@ interface PlacesProps {
 
 /** The path of a write from the memory through the page cache to the disk. */
 export function Places({ view, name, isExplained }: PlacesProps) {
+  const session = useSession();
   const t = useT();
   if (view.process?.activity === 'loading') return <p>{t('disk.activity_loading', { name })}</p>;
   const sentences = isExplained ? explainPlaces(view, name, t) : [];
   return (
-    <div className={styles.path} style={hueOfNode(view.node)}>
+    <div className={styles.path} style={hueOfNode(session, view.node)}>
       <div className={styles.places}>
         {PLACES.map((place) => (
           <Fragment key={place}>

@@ -8,9 +8,9 @@ import type {
 import { formatCause } from '../../../../text/sentences/headline/warningWords.ts';
 import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { chooseAnswer, explainAnswer, isNearLimit } from './catchUpWords.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Lane.module.css';
 
 interface ExplanationProps {

@@ -6,9 +6,9 @@ import { useT } from '../../shared/language/useT.ts';
 import type { SyncDetails } from '../../../../model/protocol/replication/CatchUpView.ts';
 import type { FullSyncView } from '../../../../model/protocol/replication/StreamView.ts';
 import { knownSeconds, onClientSeconds } from '../../../store/clientSeconds.ts';
-import { useRun } from '../../../store/run.ts';
 import { CostRow } from './CostRow.tsx';
 import { fullSyncWords } from './fullSyncWords.ts';
+import { useBound, useRun, useSession } from '../../../store/session/context.ts';
 import styles from './FullSyncBar.module.css';
 
 interface FullSyncBarProps {
@@ -20,9 +20,12 @@ interface FullSyncBarProps {
 
 /** The phases of a replica's full sync, with client throughput and latency on the same time axis. */
 export function FullSyncBar({ sync, details, name, master }: FullSyncBarProps) {
+  const session = useSession();
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
-  const seconds = useSyncExternalStore(onClientSeconds, knownSeconds);
+  const seconds = useSyncExternalStore(useBound(onClientSeconds, session), () =>
+    knownSeconds(session),
+  );
   const { phases, ticks, answers, waits } = fullSyncCost(sync, nowUs, seconds);
   const facts = { master, name, forkUs: details.forkUs, outputBytes: details.outputBytes };
   const beside = (worst: string, before: string | undefined): string =>

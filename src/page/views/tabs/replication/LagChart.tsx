@@ -6,12 +6,13 @@ import { LagField } from '../../../../model/protocol/LagSnapshot.ts';
 import type { ReplicaProgress } from '../../../../model/protocol/replication/CatchUpView.ts';
 import { chartSpanUs } from '../../../charts/series/layoutSeries.ts';
 import { seriesRows } from '../../../charts/series/seriesRows.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { LagLines, type LagUnit } from '../../shared/chart/LagLines.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { lagSeries } from '../../shared/runData/lagSamples.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Lane.module.css';
 
 /** The replicas of a master have one colour, and differ in these patterns. */
@@ -68,10 +69,10 @@ export function LagChart(
 }
 
 /** Returns each replica's lag samples in the lag chart's time range, as rows for CSV export. */
-export function lagRows(): Rows {
-  const { summary, transport } = runStore.getState();
+export function lagRows(session: RunSession): Rows {
+  const { summary, transport } = session.state;
   const rows = (summary?.nodes ?? []).flatMap(({ index, name }) => {
-    const series = lagSeries(index);
+    const series = lagSeries(session, index);
     if (series === undefined) return [];
     const samples = seriesRows(series, [LagField.bytes, LagField.ageUs], transport.nowUs);
     return samples.map((sample) => [name, ...sample]);

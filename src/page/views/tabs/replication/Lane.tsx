@@ -21,6 +21,7 @@ import { Explanation } from './Explanation.tsx';
 import { LagChart, lineStyleOf, type LagScale } from './LagChart.tsx';
 import styles from './Lane.module.css';
 import { shortId } from './verdictWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The share of the width for the part of the stream that has left the backlog. */
 const DROPPED_SHARE = 0.22;
@@ -33,6 +34,7 @@ interface LaneProps extends LagScale {
 
 /** The row of one master: its backlog, its replicas and their lag. */
 export function Lane({ source, knownBytes, ...scale }: LaneProps): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const { node, stream, replicas, isReplica } = source;
@@ -42,7 +44,7 @@ export function Lane({ source, knownBytes, ...scale }: LaneProps): ReactNode {
   const look = stream === null ? 'down' : isReplica ? 'replica' : 'master';
   const start = stream && stream.offset > (stream.heldBytes ?? 0) ? DROPPED_SHARE : 0;
   return (
-    <div className={styles.lane} style={hueOfNode(node)} data-testid="lag-row">
+    <div className={styles.lane} style={hueOfNode(session, node)} data-testid="lag-row">
       <div className={styles.node} data-look={look}>
         <p>
           <Name node={node} /> <span>{t(isReplica ? 'backlog.chained' : 'backlog.master')}</span>
@@ -78,10 +80,11 @@ export function Lane({ source, knownBytes, ...scale }: LaneProps): ReactNode {
 }
 
 function Name({ node }: { readonly node: number }): ReactNode {
+  const session = useSession();
   const nameOf = useNameOf();
   if (node < 0) return <b>?</b>;
   return (
-    <button type="button" className={styles.name} onClick={() => selectNode(node)}>
+    <button type="button" className={styles.name} onClick={() => selectNode(session, node)}>
       {nameOf(node)}
     </button>
   );

@@ -7,11 +7,10 @@ import {
 import { formatDuration } from '../../../../model/base/formatTime.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { NodeField } from '../../../../model/protocol/Frame.ts';
-import { frames } from '../../../store/link/link.ts';
-import { useRun } from '../../../store/run.ts';
 import { useLargeCluster, useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
 import { NameList } from '../../shared/largeCluster/NameList.tsx';
 import { SiteTable } from '../../shared/largeCluster/SiteTable.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const NAMED = ['behind', 'copying', 'unlinked', 'down'] as const;
 
@@ -26,11 +25,12 @@ const AGAIN_US = 250_000;
  * master without a replica.
  */
 export function LargeReplicas() {
+  const session = useSession();
   const t = useT();
   const cluster = useLargeCluster();
   const status = useClusterStatus();
   useRun(({ transport }) => Math.floor(transport.nowUs / AGAIN_US));
-  const fields = frames.latest?.nodes;
+  const fields = session.frames.latest?.nodes;
   if (cluster === null || status === null || fields === undefined) return null;
   const nodes = new NodeFields(fields, cluster.cards.length);
   const { replicas, alone } = groupReplicas(nodes, status);

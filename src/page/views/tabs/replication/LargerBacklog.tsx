@@ -8,9 +8,9 @@ import {
   reopen,
   useComparison,
 } from '../../../store/compare/comparisonRunner.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { backlogSizeForPartialResync } from '../../../charts/replication/backlogSizeForPartialResync.ts';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 import styles from './Replication.module.css';
 
 const DIRECTIVE = 'repl-backlog-size';
@@ -23,6 +23,7 @@ interface LargerBacklogProps {
 
 /** Offers to rerun the simulation with a backlog large enough for a partial resync. */
 export function LargerBacklog({ node, verdict, name }: LargerBacklogProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const canCompare = useRun(canRepeat);
   const comparison = useComparison();
@@ -35,7 +36,7 @@ export function LargerBacklog({ node, verdict, name }: LargerBacklogProps) {
     return (
       <p className={styles.note}>
         {t('replication.wouldReach', { size })}{' '}
-        <Button onClick={() => compareWith({ config: { [DIRECTIVE]: value } })}>
+        <Button onClick={() => compareWith(workspace, { config: { [DIRECTIVE]: value } })}>
           {t('replication.trySize', { size })}
         </Button>
       </p>
@@ -50,13 +51,16 @@ export function LargerBacklog({ node, verdict, name }: LargerBacklogProps) {
   return (
     <p className={styles.note}>
       {t(hasGoneOn ? 'replication.triedGoesOn' : 'replication.triedFull', { size, name, missed })}{' '}
-      <Button onClick={() => void reopen(comparison, setup)}>{t('replication.openTried')}</Button>
+      <Button onClick={() => void reopen(workspace, comparison, setup)}>
+        {t('replication.openTried')}
+      </Button>
     </p>
   );
 }
 
 /** A button that returns from a run with a different backlog size to the original run. */
 export function OriginalBacklog() {
+  const workspace = useWorkspace();
   const t = useT();
   const open = useRun((run) => run.setup);
   const comparison = useComparison();
@@ -67,7 +71,7 @@ export function OriginalBacklog() {
   return (
     <p className={styles.note}>
       {t('replication.isTried', { size })}{' '}
-      <Button onClick={() => void reopen(comparison, first)}>
+      <Button onClick={() => void reopen(workspace, comparison, first)}>
         {t('replication.openOriginal')}
       </Button>
     </p>

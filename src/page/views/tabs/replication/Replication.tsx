@@ -6,7 +6,6 @@ import { giveInput } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { runStore, useRun } from '../../../store/run.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
@@ -22,6 +21,8 @@ import { Lane } from './Lane.tsx';
 import { OriginalBacklog } from './LargerBacklog.tsx';
 import styles from './Replication.module.css';
 import { SyncsSection } from './SyncsSection.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const LargeReplicas = lazyComponent(() =>
   import('./LargeReplicas.tsx').then((part) => part.LargeReplicas),
@@ -38,11 +39,13 @@ const VISIBLE_ROWS = 3;
 
 /** The tab Lag. A large cluster has counts, and the row of one shard. */
 export function Replication() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const selected = useShownServer() ?? 0;
   const isLarge = useIsLargeCluster();
   const replicasOf = isLarge ? selected : -1;
-  useEffect(() => subscribeToSections({ replicasOf }), [replicasOf]);
+  useEffect(() => subscribeToSections(workspace, { replicasOf }), [workspace, replicasOf]);
   const view = useRun((run) => run.summary?.catchUp);
   if (view === undefined) return <EmptyState>{t('replication.waiting')}</EmptyState>;
   return (
@@ -52,7 +55,7 @@ export function Replication() {
           <LargeReplicas />
         </BoardSection>
       )}
-      <Shards sources={listRows(view.sources)} shardOf={replicasOf} />
+      <Shards sources={listRows(session, view.sources)} shardOf={replicasOf} />
       <OriginalBacklog />
       {view.syncs.length > 0 && <SyncsSection view={view} />}
     </section>
@@ -66,6 +69,7 @@ interface ShardsProps {
 }
 
 function Shards({ sources, shardOf }: ShardsProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const chart = useRef<HTMLElement>(null);
@@ -94,7 +98,12 @@ function Shards({ sources, shardOf }: ShardsProps) {
           nameOf={(option) => t(`replication.unit_${option}`)}
           onChange={setUnit}
         />
-        <SaveChart name="replication" title={t('replication.lag')} chart={chart} rows={lagRows} />
+        <SaveChart
+          name="replication"
+          title={t('replication.lag')}
+          chart={chart}
+          rows={() => lagRows(session)}
+        />
       </header>
       <figure ref={chart} className={styles.lanes}>
         {sources.map((source) => (
@@ -113,8 +122,11 @@ function Shards({ sources, shardOf }: ShardsProps) {
  * A row keeps the place of its shard, and a stopped master that has been replaced gives it up. If the
  * rows need scrolling, those with a problem come first.
  */
-function listRows(sources: readonly ReplicationSource[]): readonly ReplicationSource[] {
-  const nodes = runStore.getState().summary?.nodes ?? [];
+function listRows(
+  session: RunSession,
+  sources: readonly ReplicationSource[],
+): readonly ReplicationSource[] {
+  const nodes = session.state.summary?.nodes ?? [];
   const shardOf = ({ node }: ReplicationSource): number => nodes[node]?.originalShard ?? -1;
   const running = new Set(sources.filter(({ stream }) => stream).map(shardOf));
   const rows = sources.filter(
@@ -136,6 +148,7 @@ function summarizeReplicas(sources: readonly ReplicationSource[], t: T): string 
 }
 
 function BacklogSlider({ bytes }: { readonly bytes: number }) {
+  const session = useSession();
   const t = useT();
   return (
     <Slider
@@ -145,7 +158,9 @@ function BacklogSlider({ bytes }: { readonly bytes: number }) {
       stops={BACKLOG_BYTES}
       value={bytes}
       format={formatBytes}
-      apply={(size) => giveInput({ type: 'setting.set', name: DIRECTIVE, value: String(size) })}
+      apply={(size) =>
+        giveInput(session, { type: 'setting.set', name: DIRECTIVE, value: String(size) })
+      }
     />
   );
 }

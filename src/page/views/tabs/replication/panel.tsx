@@ -2,7 +2,7 @@ import { factsOfNow } from '../../../store/nodeFacts.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 import { hasReplicas } from '../../shared/runData/hasReplicas.ts';
-import { startLagSampling } from '../../shared/runData/lagSamples.ts';
+import { lagSamplesOf } from '../../shared/runData/lagSamples.ts';
 
 const Replication = lazyComponent(() =>
   import('./Replication.tsx').then((part) => part.Replication),
@@ -13,7 +13,7 @@ export const panel: Panel = {
   tab: 'Lag',
   place: { at: 'centre', key: '4' },
   isTall: true,
-  isFor: ({ summary }) => hasReplicas(summary, factsOfNow()),
+  isFor: ({ summary }, session) => hasReplicas(summary, factsOfNow(session)),
   render: () => <Replication />,
-  startSampling: startLagSampling,
+  startSampling: lagSamplesOf,
 };

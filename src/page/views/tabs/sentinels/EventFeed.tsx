@@ -4,7 +4,6 @@ import { eventAtTime } from '../../../charts/timeline/eventAtTime.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectEvent } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Segmented } from '../../../ui/Segmented.tsx';
@@ -12,6 +11,8 @@ import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
 import { eventText } from '../../shared/labels/eventText.ts';
 import { usePicked } from '../../shared/runData/usePicked.ts';
 import { pauseAt } from './pauseAt.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './Sentinels.module.css';
 
 const FORMS = ['plain', 'raw'] as const;
@@ -27,6 +28,7 @@ interface EventFeedProps {
 
 /** The run's Sentinel events up to now, newest first, in the timeline's words or as Sentinel logs and publishes them. */
 export function EventFeed({ master, sentinel }: EventFeedProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const [form, setForm] = useState<(typeof FORMS)[number]>('plain');
@@ -48,10 +50,10 @@ export function EventFeed({ master, sentinel }: EventFeedProps) {
       <ul className={styles.feed}>
         {shown.map((event) => (
           <li key={event.seq}>
-            <button type="button" onClick={() => goTo(event)}>
+            <button type="button" onClick={() => goTo(session, event)}>
               <span className={styles.note}>{formatClock(event.atUs)}</span>
               {form === 'plain' ? (
-                <span>{eventText(event, nameOf, null, t)}</span>
+                <span>{eventText(session, event, nameOf, null, t)}</span>
               ) : (
                 <code>{`${nameOf(event.node)}: ${event.facts['event']} ${event.facts['text']}`}</code>
               )}
@@ -73,7 +75,7 @@ function pickEvents(master: string, sentinel: number): (event: TraceEvent) => Tr
   };
 }
 
-function goTo({ seq, atUs }: TraceEvent): void {
-  selectEvent(seq);
-  pauseAt(atUs);
+function goTo(session: RunSession, { seq, atUs }: TraceEvent): void {
+  selectEvent(session, seq);
+  pauseAt(session, atUs);
 }

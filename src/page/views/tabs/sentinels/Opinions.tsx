@@ -4,10 +4,12 @@ import { useNameOf } from '../../../store/nodeNames.ts';
 import { selectNode } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './Sentinels.module.css';
 
 /** The Sentinels' views side by side. They can differ during a network partition or a failover. */
 export function Opinions({ views }: { readonly views: readonly SentinelView[] }) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   return (
@@ -26,7 +28,7 @@ export function Opinions({ views }: { readonly views: readonly SentinelView[] })
           {views.map((view) => (
             <tr key={view.node}>
               <th scope="row">
-                <Button look="quiet" onClick={() => selectNode(view.node)}>
+                <Button look="quiet" onClick={() => selectNode(session, view.node)}>
                   {nameOf(view.node)}
                 </Button>
               </th>

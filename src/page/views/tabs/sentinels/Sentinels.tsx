@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { useT } from '../../shared/language/useT.ts';
 import { hasLessonLayout, useLesson } from '../../../store/lesson/lesson.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { NextNews } from '../../picture/mesh/panel/NextNews.tsx';
 import { RunMesh } from '../../picture/mesh/RunMesh.tsx';
@@ -13,6 +12,7 @@ import { Choice, Ranking } from './Ranking.tsx';
 import { listMasterNames, readMonitored } from './readSteps.ts';
 import styles from './Sentinels.module.css';
 import { Steps } from './Steps.tsx';
+import { useRun } from '../../../store/session/context.ts';
 
 const AUTOMATIC = -1;
 

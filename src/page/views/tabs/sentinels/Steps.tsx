@@ -3,10 +3,14 @@ import { describeObstacle } from '../../../../text/sentences/headline/obstacleWo
 import { hidesCause } from '../../../store/challenge/rules.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { readSteps, type MonitoredView, type FailoverStage } from './readSteps.ts';
+import { lessonStore } from '../../../store/lesson/lesson.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Sentinels.module.css';
 
 /** Answers the tab's question in a sentence, and with a card for each step. */
 export function Steps({ monitored }: { readonly monitored: MonitoredView }) {
+  const workspace = useWorkspace();
   const t = useT();
   const nameOf = useNameOf();
   const steps = readSteps(monitored);
@@ -15,7 +19,7 @@ export function Steps({ monitored }: { readonly monitored: MonitoredView }) {
   return (
     <>
       <p data-testid="failover-progress">
-        {describeProgress(monitored, steps, nameOf, t)}{' '}
+        {describeProgress(workspace, monitored, steps, nameOf, t)}{' '}
         {isExposed &&
           !monitored.failover?.waitingFor &&
           t('sentinels.exposed', { name: nameOf(view.address) })}
@@ -38,6 +42,7 @@ export function Steps({ monitored }: { readonly monitored: MonitoredView }) {
 }
 
 function describeProgress(
+  workspace: Workspace,
   { failover }: MonitoredView,
   steps: readonly FailoverStage[],
   nameOf: (node: number) => string,
@@ -47,6 +52,8 @@ function describeProgress(
   const names = { master: nameOf(failover.master), winner: nameOf(failover.winner) };
   const at = steps.findIndex(({ state }) => state === 'current' || state === 'blocked');
   if (at < 0) return t('sentinels.finished', names);
-  const obstacle = hidesCause() ? '' : describeObstacle(failover, nameOf, t);
+  const obstacle = hidesCause(lessonStore.get(workspace))
+    ? ''
+    : describeObstacle(failover, nameOf, t);
   return `${t('sentinels.running', { ...names, step: at + 1 })} ${obstacle}`;
 }

@@ -2,9 +2,9 @@ import { formatBytes, formatInteger } from '../../../../model/base/formatQuantit
 import { useT } from '../../shared/language/useT.ts';
 import type { AtomicMigrationView } from '../../../../model/protocol/SlotMigration.ts';
 import { typeAt } from '../../../store/console/submitConsoleLine.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { ATOMIC_STEPS, STEP_OF } from '../../picture/migration/atomicStep.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './AtomicMigrations.module.css';
 
 /** Shows the atomic slot migrations that are running or have recently ended. */
@@ -13,6 +13,7 @@ export function AtomicMigrations({ all }: { readonly all: readonly AtomicMigrati
 }
 
 function Migration({ migration }: { readonly migration: AtomicMigrationView }) {
+  const session = useSession();
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const { transfers, phase, sourceKeys, targetKeys, lagBytes, error, cancel } = migration;
@@ -54,7 +55,7 @@ function Migration({ migration }: { readonly migration: AtomicMigrationView }) {
       {cancel !== null && (
         <Button
           title={cancel.argv.join(' ')}
-          onClick={() => void typeAt(cancel.node, cancel.argv.join(' '))}
+          onClick={() => void typeAt(session, cancel.node, cancel.argv.join(' '))}
         >
           {t('slots.atomicCancel')}
         </Button>

@@ -9,6 +9,7 @@ import styles from './SlotBar.module.css';
 import { useSlotChoice } from './slotChoice.ts';
 import { useSlotTables } from './slotTable.ts';
 import type { SlotMoves } from './useMoves.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface BarMarksProps {
   readonly shown: SlotSpan;
@@ -18,6 +19,7 @@ interface BarMarksProps {
 
 /** Marks the slots that have yet to migrate, differ from the compared view, are open, or are selected. */
 export function BarMarks({ shown, slot, moves }: BarMarksProps) {
+  const session = useSession();
   const t = useT();
   const { operator, isAtWork, open, atomic } = moves;
   const selected = useSlotChoice((choice) => choice.spans);
@@ -41,7 +43,7 @@ export function BarMarks({ shown, slot, moves }: BarMarksProps) {
         className={styles.mark}
         data-kind={kind}
         title={kind === 'moving' ? remaining : undefined}
-        style={{ ...placeSpan(span, shown), ...hueOfNode(span.target ?? -1) }}
+        style={{ ...placeSpan(span, shown), ...hueOfNode(session, span.target ?? -1) }}
       />
     )),
   );

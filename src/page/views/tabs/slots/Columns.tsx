@@ -7,6 +7,7 @@ import type { SlotDistribution } from '../../../../model/protocol/SlotReport.ts'
 import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import { placeSpan } from './placeSpan.ts';
 import { useSlotTables } from './slotTable.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The scale reaches at least this multiple of the mean, so that an even distribution looks flat. */
 const HEADROOM = 2.5;
@@ -20,6 +21,7 @@ interface ColumnsProps {
 
 /** The distribution's columns, each in its owner's colour, or in grey if its slots have several owners. */
 export function Columns({ distribution, shown }: ColumnsProps) {
+  const session = useSession();
   const owners = useSlotTables(({ now }) => now?.owners);
   const { columns } = distribution;
   const high = (HEADROOM * columns.reduce((sum, value) => sum + value, 0)) / columns.length;
@@ -34,7 +36,7 @@ export function Columns({ distribution, shown }: ColumnsProps) {
         data-peak={column.value > PEAK * high || undefined}
         style={{
           ...placeSpan(column, shown),
-          ...hueOfNode(ownerOf(column)),
+          ...hueOfNode(session, ownerOf(column)),
           height: `${(100 * column.value) / top}%`,
         }}
       />

@@ -1,8 +1,8 @@
 import { useT } from '../../shared/language/useT.ts';
-import { useRun } from '../../../store/run.ts';
 import styles from './CommandLines.module.css';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
 import type { MigrationPlan } from './usePlan.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /**
  * Shows the commands that would perform the planned migration by hand: a single redis-cli command

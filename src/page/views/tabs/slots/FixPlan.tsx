@@ -8,17 +8,18 @@ import { fixSteps, type FixStep } from '../../../store/console/fixSteps.ts';
 import { finishLine } from '../../../store/console/operatorLines.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './FixPlan.module.css';
 import { KeyRow } from './KeyRow.tsx';
 import { useDryRun } from './useDryRun.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * For a slot that is stuck in migration, shows what clients experience and how the migration
  * would be finished.
  */
 export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: number }) {
+  const session = useSession();
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const facts = useNodeFacts();
@@ -41,7 +42,7 @@ export function FixPlan({ open, all }: { readonly open: OpenSlot; readonly all: 
       )}
       <div className={styles.actions}>
         {canFix && (
-          <Button look="strong" onClick={() => void startJob(0, argv)}>
+          <Button look="strong" onClick={() => void startJob(session, 0, argv)}>
             <Wrench size={14} aria-hidden />
             {t('slots.runFix')}
           </Button>

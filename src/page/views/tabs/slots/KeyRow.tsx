@@ -1,7 +1,7 @@
 import type { SlotSide } from '../../../../model/protocol/SlotMigration.ts';
-import { useRun } from '../../../store/run.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { markOf } from '../../shared/largeCluster/markOf.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './KeyRow.module.css';
 
 /** Maximum number of keys to draw. The remaining keys are shown as a count. */
@@ -19,13 +19,14 @@ interface KeyRowProps {
 
 /** Draws a square for each key, grouped by node. */
 export function KeyRow({ title, sides, previous = sides }: KeyRowProps) {
+  const session = useSession();
   const cards = useRun((run) => run.summary?.nodes);
   return (
     <p className={styles.row}>
       <span className={styles.title}>{title}</span>
       {previous.map(({ node }) => {
         const keyCount = sides.find((side) => side.node === node)?.keyCount ?? 0;
-        const mark = markOf(cards?.[node]?.originalShard ?? -1);
+        const mark = markOf(session, cards?.[node]?.originalShard ?? -1);
         return (
           <span key={node} className={styles.side}>
             <strong>{cards?.[node]?.name}</strong>

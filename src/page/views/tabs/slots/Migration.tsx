@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react';
 import { countTransfers, transfersAfter } from '../../../charts/slots/movePlan.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
@@ -14,12 +13,14 @@ import { chooseRest } from './slotChoice.ts';
 import styles from './Slots.module.css';
 import { useFollowedSlot } from './useFollowedSlot.ts';
 import type { SlotMoves } from './useMoves.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** How long an interrupted redis-cli job stays on screen if it left no slot open. */
 const RECENT_US = 20_000_000;
 
 /** The migrations that are running, stuck or recently interrupted. Renders nothing if there is none. */
 export function Migration({ moves }: { readonly moves: SlotMoves }) {
+  const session = useSession();
   const t = useT();
   const { operator, isAtWork, open, shown, atomic } = moves;
   const isRecent = useRun(
@@ -42,7 +43,7 @@ export function Migration({ moves }: { readonly moves: SlotMoves }) {
   const controls = !isAtWork && open.length > 0 && shown !== null && (
     <>
       <span className={styles.warning}>{t('slots.openCount', { count: open.length })}</span>
-      <Button data-no-picture onClick={() => selectSlot(shown.slot)}>
+      <Button data-no-picture onClick={() => selectSlot(session, shown.slot)}>
         {t('slots.findSlot', { slot: shown.slot })}
       </Button>
     </>
@@ -60,7 +61,9 @@ export function Migration({ moves }: { readonly moves: SlotMoves }) {
             {t('slots.stoppedAfter', { way, done: operator.done, total })}
           </span>
           {open.length === 0 && (
-            <Button onClick={() => chooseRest(transfersAfter(operator.transfers, operator.done))}>
+            <Button
+              onClick={() => chooseRest(session, transfersAfter(operator.transfers, operator.done))}
+            >
               {t('slots.chooseRest', { count: total - operator.done })}
             </Button>
           )}

@@ -5,7 +5,6 @@ import { useT } from '../../shared/language/useT.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { jobOf } from '../../../store/console/backgroundJob.ts';
 import { useOffersOperations } from '../../../store/offersOperations.ts';
-import { useRun } from '../../../store/run.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { Kbd } from '../../../ui/Kbd.tsx';
@@ -17,10 +16,11 @@ import { chooseAtomic, chooseTarget, forgetChoice } from './slotChoice.ts';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
 import { useDryRun } from './useDryRun.ts';
 import type { MigrationPlan } from './usePlan.ts';
-import { runStore } from '../../../store/run.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** The target of the selected slots, and the button that moves them. */
 export function MovePlan({ plan }: { readonly plan: MigrationPlan }) {
+  const session = useSession();
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const isBusy = useRun((run) => jobOf(run.summary?.operators ?? []) !== undefined);
@@ -37,7 +37,7 @@ export function MovePlan({ plan }: { readonly plan: MigrationPlan }) {
             label={t('slots.moveTo', { count })}
             cards={masters.flatMap((node) => nodes?.[node] ?? [])}
             node={target}
-            onChoose={chooseTarget}
+            onChoose={(target) => chooseTarget(session, target)}
           />
         </label>
         <span className={styles.note}>{t('slots.notMoved')}</span>
@@ -45,12 +45,12 @@ export function MovePlan({ plan }: { readonly plan: MigrationPlan }) {
       <AtomicChoice plan={plan} />
       <div className={styles.actions}>
         {canMove && (
-          <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(plan)}>
+          <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(session, plan)}>
             {t('slots.move', { count })}
             <Kbd keys="↵" />
           </Button>
         )}
-        <Button onClick={forgetChoice}>
+        <Button onClick={() => forgetChoice(session)}>
           {t('slots.cancel')}
           <Kbd keys="Esc" />
         </Button>
@@ -62,6 +62,7 @@ export function MovePlan({ plan }: { readonly plan: MigrationPlan }) {
 }
 
 function AtomicChoice({ plan }: { readonly plan: MigrationPlan }) {
+  const session = useSession();
   const t = useT();
   if (useAtomicStart() === null) return null;
   return (
@@ -69,7 +70,7 @@ function AtomicChoice({ plan }: { readonly plan: MigrationPlan }) {
       <input
         type="checkbox"
         checked={plan.isAtomic}
-        onChange={({ target }) => chooseAtomic(target.checked)}
+        onChange={({ target }) => chooseAtomic(session, target.checked)}
       />
       {t('slots.atomic')}
     </label>
@@ -93,6 +94,7 @@ function Estimate({ plan }: { readonly plan: MigrationPlan }) {
  * changes.
  */
 function MigrationCost({ plan: { argv, isAtomic } }: { readonly plan: MigrationPlan }) {
+  const session = useSession();
   const t = useT();
   const dryRun = useDryRun(argv.join(' '));
   if (dryRun === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
@@ -119,7 +121,7 @@ function MigrationCost({ plan: { argv, isAtomic } }: { readonly plan: MigrationP
       <dt>{t('slots.clients')}</dt>
       <dd>
         {answers === null || answers.ok === 0
-          ? t(runStore.getState().summary?.application ? 'slots.notCounted' : 'slots.noClients')
+          ? t(session.state.summary?.application ? 'slots.notCounted' : 'slots.noClients')
           : t('slots.redirected', {
               ...answers,
               count: answers.errors,

@@ -12,8 +12,8 @@ import {
   stopProgram,
 } from '../../../store/console/backgroundJob.ts';
 import { stopOperation } from '../../../store/operations.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
 import styles from './MoveProgress.module.css';
 
 interface MoveProgressProps {
@@ -23,6 +23,7 @@ interface MoveProgressProps {
 
 /** Shows the progress of a `redis-cli --cluster` job, and its controls. */
 export function MoveProgress({ operator, onNextKeys }: MoveProgressProps) {
+  const session = useSession();
   const t = useT();
   const { transfers, done, state } = operator;
   const total = countTransfers(transfers);
@@ -46,7 +47,7 @@ export function MoveProgress({ operator, onNextKeys }: MoveProgressProps) {
       <span className={styles.time}>{useTimeText(t, operator, total)}</span>
       <span className={styles.actions}>
         {state === 'asking' && (
-          <Button look="strong" onClick={() => void answerProgram(operator, 'yes')}>
+          <Button look="strong" onClick={() => void answerProgram(session, operator, 'yes')}>
             {t('slots.answerYes')}
           </Button>
         )}
@@ -69,19 +70,20 @@ interface JobButtonsProps {
 
 /** A typed job can be suspended or killed. The job of an operation ends with that operation. */
 function JobButtons({ operator, isAtomic }: JobButtonsProps) {
+  const session = useSession();
   const t = useT();
   const isStopped = operator.state === 'stopped';
   const id = useRun(
     ({ summary }) => summary?.operations?.find(({ state }) => state === 'running')?.id,
   );
   if (id !== undefined && !isConsoleJob(operator))
-    return <Button onClick={() => void stopOperation(id)}>{t('slots.stop')}</Button>;
+    return <Button onClick={() => void stopOperation(session, id)}>{t('slots.stop')}</Button>;
   return (
     <>
       {' '}
       <Button
         title={t(isStopped ? 'slots.goOnHint' : 'slots.pauseHint')}
-        onClick={() => void (isStopped ? continueProgram : stopProgram)(operator)}
+        onClick={() => void (isStopped ? continueProgram : stopProgram)(session, operator)}
       >
         {isStopped ? <Play size={14} aria-hidden /> : <Pause size={14} aria-hidden />}
         {t(isStopped ? 'slots.goOn' : 'slots.pauseIt')}
@@ -89,7 +91,7 @@ function JobButtons({ operator, isAtomic }: JobButtonsProps) {
       <Button
         look="danger"
         title={t(isAtomic ? 'slots.atomicKillHint' : 'slots.killHint')}
-        onClick={() => void killProgram(operator)}
+        onClick={() => void killProgram(session, operator)}
       >
         <Skull size={14} aria-hidden />
         {t('slots.kill', { program: operator.argv[0] ?? '' })}

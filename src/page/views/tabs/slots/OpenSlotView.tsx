@@ -1,10 +1,10 @@
 import { isInterrupted } from '../../../../analysis/runs/headline/moveHeadline.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { OpenSlot } from '../../../../model/protocol/SlotMigration.ts';
-import { useRun } from '../../../store/run.ts';
 import { FixPlan } from './FixPlan.tsx';
 import styles from './OpenSlotView.module.css';
 import type { SlotMoves } from './useMoves.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** The repair of an open slot or, while redis-cli is running, the replies that the clients have had. */
 export function OpenSlotView({

@@ -3,12 +3,12 @@ import type { SlotSpan } from '../../../charts/slots/slotSpans.ts';
 import { clipSpans, sizeOf, thinOut } from '../../../charts/slots/slotWindow.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { MasterUsage } from '../../../../model/protocol/SlotReport.ts';
-import { useRun } from '../../../store/run.ts';
 import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import { placeSpan } from './placeSpan.ts';
 import styles from './SlotBar.module.css';
 import { useSlotTables } from './slotTable.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** A narrower range has no border or rounded corners. */
 const THIN_EM = 0.6;
@@ -25,6 +25,7 @@ interface OwnerRangesProps {
 
 /** The visible ranges of slots, each with the longest label that fits it. */
 export function OwnerRanges({ shown, masters, widthEm }: OwnerRangesProps) {
+  const session = useSession();
   const t = useT();
   const { nameOf } = useOwnerWords();
   const refusals = new Map(masters.map(({ node, refusal }) => [node, refusal]));
@@ -58,7 +59,7 @@ export function OwnerRanges({ shown, masters, widthEm }: OwnerRangesProps) {
             key={from}
             data-state={state}
             data-thin={roomEm < THIN_EM || undefined}
-            style={{ ...placeSpan(range, shown), ...hueOfNode(owner) }}
+            style={{ ...placeSpan(range, shown), ...hueOfNode(session, owner) }}
           >
             {estimateEm(`${slots} ${label}`) <= roomEm && <span>{slots}</span>}
             {text !== undefined && <b>{text}</b>}

@@ -9,7 +9,6 @@ import { rangeText, type SlotOwner } from '../../../charts/slots/slotRanges.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { SLOT_METRICS, type MasterUsage } from '../../../../model/protocol/SlotReport.ts';
 import { showInspectorTab } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectClickedNode, useSelection } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
@@ -18,6 +17,7 @@ import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.t
 import styles from './OwnerTable.module.css';
 import { useSlotTables } from './slotTable.ts';
 import type { MigrationPlan } from './usePlan.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Number of ranges to list before the rest are only counted. */
 const RANGES_MAX = 3;
@@ -81,11 +81,12 @@ export function OwnerTable({ masters, owner, plan }: OwnerTableProps) {
 }
 
 function Name({ node }: { readonly node: number }) {
+  const session = useSession();
   const t = useT();
   const card = useRun((run) => run.summary?.nodes[node]);
   if (card === undefined) return <span className={styles.harm}>{t('slots.noOwner')}</span>;
   const browse = (): void => {
-    selectClickedNode(node);
+    selectClickedNode(session, node);
     showInspectorTab('keys');
   };
   return (
@@ -95,7 +96,7 @@ function Name({ node }: { readonly node: number }) {
       title={t('slots.browse', { name: card.name })}
       onClick={browse}
     >
-      <ShardSwatch hue={markOf(card.originalShard).hue} pattern="solid" />
+      <ShardSwatch hue={markOf(session, card.originalShard).hue} pattern="solid" />
       {card.name}
     </button>
   );

@@ -3,10 +3,8 @@ import { formatClock } from '../../../../model/base/formatTime.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { startJob } from '../../../store/console/backgroundJob.ts';
 import { rebalanceLine } from '../../../store/console/operatorLines.ts';
-import { showViewOf, useLayout } from '../../../store/layout.ts';
 import { offersOperations } from '../../../store/offersOperations.ts';
 import { startOperation } from '../../../store/operations.ts';
-import { useRun } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -18,6 +16,8 @@ import { BoardSection } from '../../../ui/Board.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { OwnerTable, type OwnerTableProps } from './OwnerTable.tsx';
+import { showViewOf, useSelection } from '../../../store/selection.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const LargeOwners = lazyComponent(() =>
   import('./LargeOwners.tsx').then((part) => part.LargeOwners),
@@ -43,6 +43,8 @@ export function Owners({
 }
 
 function Rebalance() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const facts = useNodeFacts();
   const masters = facts.filter(isRunningMaster).length;
@@ -52,7 +54,9 @@ function Rebalance() {
   const argv = rebalanceLine(first);
   if (!offers(allows, argv.join(' '))) return null;
   const rebalance = (): void =>
-    void (offersOperations() ? startOperation({ kind: 'rebalance' }) : startJob(0, argv));
+    void (offersOperations(workspace)
+      ? startOperation(session, { kind: 'rebalance' })
+      : startJob(session, 0, argv));
   return (
     <Button data-no-picture title={t('slots.evenOutHint')} onClick={rebalance}>
       {t('slots.evenOutAll')}
@@ -61,8 +65,9 @@ function Rebalance() {
 }
 
 function SeenBy() {
+  const session = useSession();
   const t = useT();
-  const seenBy = useLayout((layout) => layout.seenBy);
+  const seenBy = useSelection(({ seenBy }) => seenBy);
   const nodes = useRun((run) => run.summary?.nodes);
   return (
     <label className={styles.row}>
@@ -72,13 +77,14 @@ function SeenBy() {
         cards={nodes ?? []}
         node={seenBy}
         none={t('slots.everyone')}
-        onChoose={showViewOf}
+        onChoose={(seenBy) => showViewOf(session, seenBy)}
       />
     </label>
   );
 }
 
 function Comparison() {
+  const session = useSession();
   const t = useT();
   const pinned = useSlotTables((tables) => tables.pinned);
   const differing = useSlotTables(({ differences }) =>
@@ -87,7 +93,11 @@ function Comparison() {
   const { seerOf } = useOwnerWords();
   if (pinned === null)
     return (
-      <Button look="quiet" title={t('slots.pinHint')} onClick={() => pinTable(runClock().nowUs)}>
+      <Button
+        look="quiet"
+        title={t('slots.pinHint')}
+        onClick={() => pinTable(session, runClock(session).nowUs)}
+      >
         {t('slots.pin')}
       </Button>
     );
@@ -97,7 +107,7 @@ function Comparison() {
         {t('slots.pinned', { seer: seerOf(pinned.seenBy), at: formatClock(pinned.atUs) })}
       </span>
       <output>{differing === 0 ? t('slots.same') : t('slots.differ', { count: differing })}</output>
-      <Button onClick={unpinTable}>{t('slots.unpin')}</Button>
+      <Button onClick={() => unpinTable(session)}>{t('slots.unpin')}</Button>
     </>
   );
 }

@@ -14,7 +14,6 @@ import {
 } from '../../../charts/slots/slotWindow.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { MasterUsage, SlotMetric } from '../../../../model/protocol/SlotReport.ts';
-import { useRun } from '../../../store/run.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DrawnSlider } from '../../../ui/DrawnSlider.tsx';
@@ -31,6 +30,8 @@ import type { SlotMoves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
 import type { MigrationPlan } from './usePlan.ts';
 import { useSlotPointer } from './useSlotPointer.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 interface SlotBarProps {
   /** The slot that the tab describes. */
@@ -43,6 +44,7 @@ interface SlotBarProps {
 
 /** The slots and their owners, under the distribution of a metric. The user selects slots and zooms here. */
 export function SlotBar({ slot, metric, masters, plan, moves }: SlotBarProps) {
+  const session = useSession();
   const t = useT();
   const drawing = useRef<HTMLDivElement>(null);
   const widthEm = useWidthEm(drawing);
@@ -55,7 +57,7 @@ export function SlotBar({ slot, metric, masters, plan, moves }: SlotBarProps) {
   const onKey = (event: KeyboardEvent): boolean => {
     if (event.key === '+' || event.key === '=') show(zoomIn(shown, spans, slot));
     else if (event.key === '-') show(zoomOut(shown));
-    else return selectByKey(event, slot, shown, plan);
+    else return selectByKey(session, event, slot, shown, plan);
     return true;
   };
   const hint = hovered === null ? t('slots.cellHint') : cellText(hovered);
@@ -68,7 +70,7 @@ export function SlotBar({ slot, metric, masters, plan, moves }: SlotBarProps) {
         max={ALL_SLOTS.to}
         value={slot}
         valueText={cellText(slot)}
-        onValue={selectSlot}
+        onValue={(slot) => selectSlot(session, slot)}
         onKey={onKey}
       >
         <div ref={drawing} className={styles.drawing} {...pointer}>
@@ -124,13 +126,14 @@ function useShownSlots(slot: number): readonly [SlotSpan, (shown: SlotSpan) => v
 
 /** A column covers many slots, so this button selects the one that has the hot key. */
 function HotSlot() {
+  const session = useSession();
   const t = useT();
   const hotspot = useRun(
     ({ summary }) => summary?.load.nodes.find((node) => node.hotspot !== null)?.hotspot,
   );
   if (!hotspot) return null;
   return (
-    <Button title={hotspot.name} onClick={() => selectSlot(hotspot.slot)}>
+    <Button title={hotspot.name} onClick={() => selectSlot(session, hotspot.slot)}>
       {t('slots.showHot')}
     </Button>
   );
@@ -138,6 +141,7 @@ function HotSlot() {
 
 /** Arrow keys move between slots and, with Shift, extend the selection. Enter migrates the selection and Escape clears it. */
 function selectByKey(
+  session: RunSession,
   { key, shiftKey }: KeyboardEvent,
   slot: number,
   shown: SlotSpan,
@@ -145,11 +149,11 @@ function selectByKey(
 ): boolean {
   const next = moveSlot(slot, key, shown);
   if (next !== null) {
-    if (shiftKey) extendSpan(next, slot);
-    selectSlot(next);
-  } else if (key === ' ') beginSpan(slot);
-  else if (key === 'Escape' && plan !== null) forgetChoice();
-  else if (key === 'Enter' && plan !== null) void carryOut(plan);
+    if (shiftKey) extendSpan(session, next, slot);
+    selectSlot(session, next);
+  } else if (key === ' ') beginSpan(session, slot);
+  else if (key === 'Escape' && plan !== null) forgetChoice(session);
+  else if (key === 'Enter' && plan !== null) void carryOut(session, plan);
   else return false;
   return true;
 }

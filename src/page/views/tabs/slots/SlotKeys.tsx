@@ -7,6 +7,7 @@ import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { KeyBrowser } from '../../shared/keyBrowser/KeyBrowser.tsx';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './Slots.module.css';
 
 interface SlotKeysProps {
@@ -16,6 +17,7 @@ interface SlotKeysProps {
 
 /** The keys of one slot, on its owner or on another master that claims or imports it. */
 export function SlotKeys({ report, onMove }: SlotKeysProps) {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const { slot, owner, holders, masters, nextWithKeys } = report;
@@ -33,7 +35,7 @@ export function SlotKeys({ report, onMove }: SlotKeysProps) {
         />
       )}
       {nextWithKeys >= 0 && (
-        <Button look="quiet" data-no-picture onClick={() => selectSlot(nextWithKeys)}>
+        <Button look="quiet" data-no-picture onClick={() => selectSlot(session, nextWithKeys)}>
           {t('slots.nextWithKeys')}
         </Button>
       )}

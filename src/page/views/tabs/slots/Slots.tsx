@@ -5,7 +5,7 @@ import { keySlot } from '../../../../model/base/keySlot.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { SLOT_METRICS, type SlotMetric } from '../../../../model/protocol/SlotReport.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
-import { isClusterRun, runStore, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { selectSlot, useSelection } from '../../../store/selection.ts';
 import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -25,27 +25,35 @@ import { forgetTables, sampleSlots, slotTableStore, useSlotTables } from './slot
 import { useMoves } from './useMoves.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
 import { usePlan } from './usePlan.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The Slots tab, which shows where a key goes. */
 export function Slots() {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
-  const generation = useRun((run) => run.generation);
+  const visitId = useRun((run) => run.visitId);
   const isCluster = useRun(isClusterRun);
   const hasTable = useSlotTables((tables) => tables.now !== null);
-  useEffect(() => onFrame(sampleSlots), []);
+  useEffect(
+    () => onFrame(workspace, (frame, timeMs) => sampleSlots(session, frame, timeMs)),
+    [workspace, session],
+  );
   useEffect(
     () => () => {
-      forgetTables();
-      forgetChoice();
+      forgetTables(session);
+      forgetChoice(session);
     },
-    [generation],
+    [session],
   );
   if (!isCluster) return <EmptyState>{t('slots.noCluster')}</EmptyState>;
   if (!hasTable) return <EmptyState>{t('slots.waiting')}</EmptyState>;
-  return <Sections key={generation} />;
+  return <Sections key={visitId} />;
 }
 
 function Sections() {
+  const session = useSession();
   const t = useT();
   const plan = usePlan();
   const moves = useMoves();
@@ -53,17 +61,17 @@ function Sections() {
   const { nameOf } = useOwnerWords();
   const nodes = useRun(({ summary }) => summary?.nodes);
   const [key, setKey] = useState(EXAMPLE_KEY);
-  const [metric, setMetric] = useState(initialMetric);
+  const [metric, setMetric] = useState(() => initialMetric(session));
   const selected = useSelection((selection) => selection.slot);
   const report = useRunQuery('inspect.slotReport', selected ?? toBytes(key));
   if (report === undefined) return null;
   const changeKey = (text: string): void => {
     setKey(text);
-    selectSlot(null);
+    selectSlot(session, null);
   };
   // Focusing the bar scrolls the plan into view, and lets Enter start the migration.
   const planMove = (): void => {
-    beginSpan(report.slot);
+    beginSpan(session, report.slot);
     chart.current?.querySelector<HTMLElement>('[type="range"]')?.focus();
   };
   const controls = (
@@ -79,7 +87,7 @@ function Sections() {
         name="slots"
         title={t('slots.title')}
         chart={chart}
-        rows={() => ownerRows(nameOf)}
+        rows={() => ownerRows(session, nameOf)}
       />
     </>
   );
@@ -119,15 +127,15 @@ function Sections() {
 }
 
 /** The tab opens with the metric that explains the run's load problem, if it has one. */
-function initialMetric(): SlotMetric {
-  const kind = runStore.getState().summary?.load.problems[0]?.kind;
+function initialMetric(session: RunSession): SlotMetric {
+  const kind = session.state.summary?.load.problems[0]?.kind;
   if (kind === 'full' || kind === 'evicting') return 'memory';
   return kind === 'overload' ? 'requests' : 'keys';
 }
 
 /** Returns the slot ranges and their owners as rows for CSV export. */
-function ownerRows(nameOf: (node: number) => string): Rows {
-  const runs = slotTableStore.getState().now?.runs ?? [];
+function ownerRows(session: RunSession, nameOf: (node: number) => string): Rows {
+  const runs = slotTableStore.get(session).now?.runs ?? [];
   const rows = runs.map(({ from, to, owner }) => [from, to, owner < 0 ? null : nameOf(owner)]);
   return [['first_slot', 'last_slot', 'owner'], ...rows];
 }

@@ -4,29 +4,27 @@ import { startOperation } from '../../../store/operations.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { forgetChoice } from './slotChoice.ts';
 import type { MigrationPlan } from './usePlan.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /**
  * Starts a planned slot migration, then clears the slot selection. In lessons and challenges without
  * operations it runs the redis-cli command, because their rules name commands.
  */
-export async function carryOut({
-  argv,
-  count,
-  target,
-  transfers,
-  isAtomic,
-}: MigrationPlan): Promise<void> {
+export async function carryOut(
+  session: RunSession,
+  { argv, count, target, transfers, isAtomic }: MigrationPlan,
+): Promise<void> {
   if (count === 0) return;
   const ranges = transfers.map(({ first, last }) => [first, last] as const);
-  const hasStarted = offersOperations()
-    ? await startOperation({
+  const hasStarted = offersOperations(session.workspace)
+    ? await startOperation(session, {
         kind: 'moveSlots',
         master: target,
         ranges,
         ...(isAtomic && { isAtomic }),
       })
-    : await startJob(0, argv);
+    : await startJob(session, 0, argv);
   if (!hasStarted) return;
-  forgetChoice();
-  selectSlot(null);
+  forgetChoice(session);
+  selectSlot(session, null);
 }

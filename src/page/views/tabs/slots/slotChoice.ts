@@ -1,9 +1,10 @@
 /** The slots selected on the map and their target master, before the migration starts. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { joinSpans, type SlotSpan } from '../../../charts/slots/slotSpans.ts';
 import type { SlotTransfer } from '../../../../model/protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../../../model/protocol/WorldInput.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { createRunStore } from '../../../store/session/scoped.ts';
+import { useScopedStore } from '../../../store/session/context.ts';
 
 export interface SlotChoice {
   /**
@@ -35,10 +36,10 @@ const NOTHING: SlotChoice = {
   isAtomic: false,
 };
 
-export const slotChoiceStore = createStore<SlotChoice>()(() => NOTHING);
+export const slotChoiceStore = createRunStore<SlotChoice>(() => NOTHING);
 
 export function useSlotChoice<T>(select: (choice: SlotChoice) => T): T {
-  return useStore(slotChoiceStore, select);
+  return useScopedStore(slotChoiceStore, select);
 }
 
 /**
@@ -46,57 +47,62 @@ export function useSlotChoice<T>(select: (choice: SlotChoice) => T): T {
  *
  * @param isAdded whether to keep the existing selection
  */
-export function beginSpan(slot: number, isAdded = false): void {
-  const { spans } = slotChoiceStore.getState();
-  setSpan(isAdded ? spans : [], [slot, slot]);
+export function beginSpan(session: RunSession, slot: number, isAdded = false): void {
+  const { spans } = slotChoiceStore.get(session);
+  setSpan(session, isAdded ? spans : [], [slot, slot]);
 }
 
 /**
  * Extends the slot range that is being selected to the slot `to`. If no range is being selected, a
  * new range starts at `from`.
  */
-export function extendSpan(to: number, from: number): void {
-  const { kept, ends } = slotChoiceStore.getState();
-  setSpan(kept, [ends?.[0] ?? from, to]);
+export function extendSpan(session: RunSession, to: number, from: number): void {
+  const { kept, ends } = slotChoiceStore.get(session);
+  setSpan(session, kept, [ends?.[0] ?? from, to]);
 }
 
 /**
  * Finds the selected slot range that starts or ends at the slot `end`, and makes it the range being
  * edited, so that the user can drag that end.
  */
-export function takeEnd(end: number): void {
-  const { spans } = slotChoiceStore.getState();
+export function takeEnd(session: RunSession, end: number): void {
+  const { spans } = slotChoiceStore.get(session);
   const held = spans.find(({ from, to }) => from === end || to === end);
   if (held === undefined) return;
   const fixed = held.from === end ? held.to : held.from;
   setSpan(
+    session,
     spans.filter((span) => span !== held),
     [fixed, end],
   );
 }
 
-export function forgetChoice(): void {
-  slotChoiceStore.setState(NOTHING);
+export function forgetChoice(session: RunSession): void {
+  slotChoiceStore.set(session, NOTHING);
 }
 
-export function chooseTarget(target: NodeIndex): void {
-  slotChoiceStore.setState({ target });
+export function chooseTarget(session: RunSession, target: NodeIndex): void {
+  slotChoiceStore.set(session, { target });
 }
 
-export function chooseAtomic(isAtomic: boolean): void {
-  slotChoiceStore.setState({ isAtomic });
+export function chooseAtomic(session: RunSession, isAtomic: boolean): void {
+  slotChoiceStore.set(session, { isAtomic });
 }
 
 /**
  * Selects the slots that an interrupted redis-cli job has not migrated yet, so that the user can
  * finish the migration.
  */
-export function chooseRest(transfers: readonly SlotTransfer[]): void {
+export function chooseRest(session: RunSession, transfers: readonly SlotTransfer[]): void {
   const spans = joinSpans(transfers.map(({ first, last }) => ({ from: first, to: last })));
-  slotChoiceStore.setState({ ...NOTHING, spans, target: transfers[0]?.target ?? null });
+  slotChoiceStore.set(session, { ...NOTHING, spans, target: transfers[0]?.target ?? null });
 }
 
-function setSpan(kept: readonly SlotSpan[], ends: readonly [number, number]): void {
+function setSpan(
+  session: RunSession,
+  kept: readonly SlotSpan[],
+  ends: readonly [number, number],
+): void {
   const span = { from: Math.min(...ends), to: Math.max(...ends) };
-  slotChoiceStore.setState({ kept, ends, spans: joinSpans([...kept, span]) });
+  slotChoiceStore.set(session, { kept, ends, spans: joinSpans([...kept, span]) });
 }

@@ -2,12 +2,13 @@
  * The latest table of slot owners. While the Slots panel is visible, it is copied from the
  * simulation's state snapshot whenever it changes.
  */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { slotDifferences, slotOwners, slotRuns } from '../../../charts/slots/slotRanges.ts';
 import type { SlotOwner, SlotRun } from '../../../charts/slots/slotRanges.ts';
 import { FrameHeader } from '../../../../model/protocol/Frame.ts';
 import type { FrameView } from '../../../../model/protocol/Frame.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { createRunStore, perRun } from '../../../store/session/scoped.ts';
+import { useScopedStore } from '../../../store/session/context.ts';
 
 export interface SlotTable {
   readonly owners: Int16Array;
@@ -32,7 +33,7 @@ export interface SlotTables {
 
 const PERIOD_MS = 100;
 
-export const slotTableStore = createStore<SlotTables>()(() => ({
+export const slotTableStore = createRunStore<SlotTables>(() => ({
   now: null,
   pinned: null,
   differences: [],
@@ -40,44 +41,45 @@ export const slotTableStore = createStore<SlotTables>()(() => ({
 }));
 
 export function useSlotTables<T>(select: (tables: SlotTables) => T): T {
-  return useStore(slotTableStore, select);
+  return useScopedStore(slotTableStore, select);
 }
 
-let lastMs = Number.NEGATIVE_INFINITY;
+const samplingOf = perRun(() => ({ lastMs: Number.NEGATIVE_INFINITY }));
 
 /**
  * Copies the table of slot owners from the simulation's state snapshot. It is called on every
  * animation frame while the panel is visible.
  */
-export function sampleSlots(frame: FrameView | null, timeMs: number): void {
-  if (frame === null || frame.slots.length === 0 || timeMs - lastMs < PERIOD_MS) return;
-  lastMs = timeMs;
-  const { now } = slotTableStore.getState();
+export function sampleSlots(session: RunSession, frame: FrameView | null, timeMs: number): void {
+  const sampling = samplingOf(session);
+  if (frame === null || frame.slots.length === 0 || timeMs - sampling.lastMs < PERIOD_MS) return;
+  sampling.lastMs = timeMs;
+  const { now } = slotTableStore.get(session);
   const seenBy = frame.header[FrameHeader.slotsSeenBy] ?? -1;
   if (now !== null && now.seenBy === seenBy && isSame(now.owners, frame.slots)) return;
   const owners = frame.slots.slice();
   const runs = slotRuns(owners);
   const atUs = frame.header[FrameHeader.nowUs] ?? 0;
-  setTables({ now: { owners, runs, byOwner: slotOwners(runs), seenBy, atUs } });
+  setTables(session, { now: { owners, runs, byOwner: slotOwners(runs), seenBy, atUs } });
 }
 
 /** Pins the current table, with the displayed time, as the baseline for comparison. */
-export function pinTable(atUs: number): void {
-  const { now } = slotTableStore.getState();
-  if (now !== null) setTables({ pinned: { ...now, atUs } });
+export function pinTable(session: RunSession, atUs: number): void {
+  const { now } = slotTableStore.get(session);
+  if (now !== null) setTables(session, { pinned: { ...now, atUs } });
 }
 
-export function unpinTable(): void {
-  setTables({ pinned: null });
+export function unpinTable(session: RunSession): void {
+  setTables(session, { pinned: null });
 }
 
 /** Discards the tables when another run is opened. */
-export function forgetTables(): void {
-  setTables({ now: null, pinned: null });
+export function forgetTables(session: RunSession): void {
+  setTables(session, { now: null, pinned: null });
 }
 
-function setTables(change: Partial<Pick<SlotTables, 'now' | 'pinned'>>): void {
-  slotTableStore.setState((previous) => {
+function setTables(session: RunSession, change: Partial<Pick<SlotTables, 'now' | 'pinned'>>): void {
+  slotTableStore.set(session, (previous) => {
     const { now, pinned } = { ...previous, ...change };
     const isComparing = now !== null && pinned !== null;
     const differences = isComparing ? slotDifferences(pinned.owners, now.owners) : [];

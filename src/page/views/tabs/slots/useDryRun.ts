@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { DryRunResult } from '../../../../model/protocol/messages.ts';
-import { askHost } from '../../../store/link/link.ts';
-import { historyKeyOf, useRun } from '../../../store/run.ts';
+import { historyKeyOf } from '../../../store/run.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Debounce delay, so that no dry run starts while the user is still selecting. */
 const DEBOUNCE_MS = 250;
@@ -15,6 +15,7 @@ const DEBOUNCE_MS = 250;
  *   the run
  */
 export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | null {
+  const session = useSession();
   const historyKey = useRun(historyKeyOf);
   const key = `${line}|${stamp}|${historyKey}`;
   const [known, setKnown] = useState<{ key: string; answer: DryRunResult | 'unknown' } | null>(
@@ -24,7 +25,7 @@ export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | 
     if (line === '') return undefined;
     let isWanted = true;
     const timer = setTimeout(() => {
-      void askHost('operator.dryRun', { node: 0, argv: line.split(' ') }).then((answer) => {
+      void session.ask('operator.dryRun', { node: 0, argv: line.split(' ') }).then((answer) => {
         if (isWanted) setKnown({ key, answer: answer.ok ? answer.value : 'unknown' });
       });
     }, DEBOUNCE_MS);
@@ -32,6 +33,6 @@ export function useDryRun(line: string, stamp = ''): DryRunResult | 'unknown' | 
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [key, line]);
+  }, [session, key, line]);
   return known?.key === key ? known.answer : null;
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { runStore } from '../../../store/run.ts';
 import { runUntilNext } from '../../../store/time/runUntilNext.ts';
 import type { SlotMoves } from './useMoves.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface FollowedSlot {
   /** The slot whose keys the user is stepping through, which may already be closed. */
@@ -12,6 +12,7 @@ interface FollowedSlot {
 
 /** *Next keys* stops before each batch of a slot's keys, and then at the end of that slot's migration. */
 export function useFollowedSlot({ operator, open }: SlotMoves): FollowedSlot {
+  const session = useSession();
   const [followed, setFollowed] = useState({ slot: -1, done: -Infinity, presses: 0 });
   const done = operator?.done ?? 0;
   // The job counts the followed slot as done, so any further slot means that the run has moved on.
@@ -21,13 +22,13 @@ export function useFollowedSlot({ operator, open }: SlotMoves): FollowedSlot {
     const current = open.find(
       (one) => (slot ?? one.slot) === one.slot && one.sides.some(({ keyCount }) => keyCount > 0),
     );
-    if (current === undefined || runStore.getState().transport.playing) {
+    if (current === undefined || session.state.transport.playing) {
       setFollowed({ slot: -1, done: -Infinity, presses });
-      return void runUntilNext('keys.migrating');
+      return void runUntilNext(session, 'keys.migrating');
     }
     setFollowed({ slot: current.slot, done, presses });
     // redis-cli opens the next slot only when it has closed this one on every master.
-    void runUntilNext('keys.migrating', 'slot.importing');
+    void runUntilNext(session, 'keys.migrating', 'slot.importing');
   };
   return { slot, presses: followed.presses, next };
 }

@@ -4,8 +4,8 @@ import type {
   OpenSlot,
   OperatorView,
 } from '../../../../model/protocol/SlotMigration.ts';
-import { useRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** The slots that are migrating or are stuck in migration. */
 export interface SlotMoves {

@@ -3,10 +3,10 @@ import type { NodeSummary } from '../../../../model/protocol/Summary.ts';
 import type { SlotTransfer } from '../../../../model/protocol/SlotMigration.ts';
 import { isRunningMaster, useNodeFacts, type NodeFacts } from '../../../store/nodeFacts.ts';
 import { moveSlotsLine, reshardLine } from '../../../store/console/operatorLines.ts';
-import { useRun } from '../../../store/run.ts';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
 import { useSlotChoice, type SlotChoice } from './slotChoice.ts';
 import { useSlotTables, type SlotTable } from './slotTable.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** The planned slot migration. */
 export interface MigrationPlan {

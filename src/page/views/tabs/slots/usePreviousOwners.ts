@@ -5,6 +5,7 @@ import { runClock } from '../../../store/time/runClock.ts';
 import { traceStore, useTrace } from '../../../store/trace.ts';
 import { useSlotTables } from './slotTable.ts';
 import { useOwnerWords } from './useOwnerWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Maximum number of previous owners listed. The event list has a slot's full history. */
 const OWNERS_MAX = 3;
@@ -14,13 +15,14 @@ const OWNERS_MAX = 3;
  * description of the current owner, and is empty if there are none.
  */
 export function usePreviousOwners(slot: number | null): string {
+  const session = useSession();
   const t = useT();
   // Re-render when the trace or the slot table changes.
   useTrace((trace) => trace.version);
   useSlotTables((tables) => tables.version);
   const { nameOf } = useOwnerWords();
   if (slot === null) return '';
-  const words = previousOwners(traceStore.getState().list.events, slot, runClock().nowUs)
+  const words = previousOwners(traceStore.get(session).list.events, slot, runClock(session).nowUs)
     .slice(0, OWNERS_MAX)
     .map(({ node, untilUs }) =>
       t('slots.previousOwner', { owner: nameOf(node), at: formatClock(untilUs) }),

@@ -3,6 +3,8 @@ import type { SlotSpan } from '../../../charts/slots/slotSpans.ts';
 import { shareAt, slotAt } from '../../../charts/slots/slotWindow.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { beginSpan, extendSpan, forgetChoice, slotChoiceStore, takeEnd } from './slotChoice.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** A press becomes a drag after this distance, and takes the end of a selected range within it. */
 const REACH_PX = { mouse: 5, touch: 12 };
@@ -18,6 +20,7 @@ export function useSlotPointer(
   current: number,
   onHover: (slot: number | null) => void,
 ) {
+  const session = useSession();
   const press = useRef<{ xPx: number; slot: number; isDrag: boolean } | null>(null);
   const slotOf = ({ currentTarget, clientX }: BarEvent): number => {
     const { left, width } = currentTarget.getBoundingClientRect();
@@ -28,11 +31,11 @@ export function useSlotPointer(
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       const slot = slotOf(event);
-      const end = findEnd(shown, event);
+      const end = findEnd(session, shown, event);
       const isAdded = event.ctrlKey || event.metaKey;
-      if (event.shiftKey) extendSpan(slot, current);
-      else if (isAdded) beginSpan(slot, true);
-      else if (end !== null) takeEnd(end);
+      if (event.shiftKey) extendSpan(session, slot, current);
+      else if (isAdded) beginSpan(session, slot, true);
+      else if (end !== null) takeEnd(session, end);
       press.current = {
         xPx: event.clientX,
         slot,
@@ -43,14 +46,14 @@ export function useSlotPointer(
       const held = press.current;
       onHover(slotOf(event));
       if (held === null || (!held.isDrag && isNear(event, held.xPx))) return;
-      if (!held.isDrag) beginSpan(held.slot);
+      if (!held.isDrag) beginSpan(session, held.slot);
       held.isDrag = true;
-      extendSpan(slotOf(event), held.slot);
+      extendSpan(session, slotOf(event), held.slot);
     },
     onPointerUp(event: BarEvent): void {
       if (press.current === null) return;
-      if (!press.current.isDrag) forgetChoice();
-      selectSlot(slotOf(event));
+      if (!press.current.isDrag) forgetChoice(session);
+      selectSlot(session, slotOf(event));
       press.current = null;
     },
     onPointerCancel(): void {
@@ -65,9 +68,9 @@ function isNear({ clientX, pointerType }: BarEvent, xPx: number): boolean {
 }
 
 /** Returns the end of a selected range that is under the pointer. */
-function findEnd(shown: SlotSpan, event: BarEvent): number | null {
+function findEnd(session: RunSession, shown: SlotSpan, event: BarEvent): number | null {
   const { left, width } = event.currentTarget.getBoundingClientRect();
-  for (const { from, to } of slotChoiceStore.getState().spans) {
+  for (const { from, to } of slotChoiceStore.get(session).spans) {
     if (isNear(event, left + width * shareAt(shown, to + 1))) return to;
     if (isNear(event, left + width * shareAt(shown, from))) return from;
   }

@@ -10,13 +10,14 @@ import {
 import { formatDuration } from '../../../../model/base/formatTime.ts';
 import { timeToPx, type TimeView } from '../../../charts/time/TimeView.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
 import { useWidthEm } from '../../../ui/useSize.ts';
 import styles from './PhaseLane.module.css';
 import { formatLength, type PhaseRow } from './phaseRows.ts';
 import rows from './Rows.module.css';
 import { period } from './Rows.tsx';
 import { TimeoutButton, type NamedTimeout } from './TimeoutButton.tsx';
+import { useBound, useWorkspace } from '../../../store/session/context.ts';
+import { onTick } from '../../../store/link/frameLoop.ts';
 
 /** The marks with which the picture shows the events of these phases. */
 const MARKS: Readonly<Record<string, string>> = {
@@ -140,14 +141,17 @@ function usePlacedLabels(
   drawn: readonly DrawnPhase[],
   widthEm: number,
 ): PlacedLabels {
-  const placed = useSyncExternalStore(onTick, () => {
+  const workspace = useWorkspace();
+  const placed = useSyncExternalStore(useBound(onTick, workspace), () => {
     const [view, knownUs] = readRange();
     const emAt = (atUs: number): number =>
       Math.min(widthEm, Math.max(0, timeToPx(view, Math.min(atUs, knownUs), widthEm)));
     const boxes = drawn.map(({ phase: { name, startUs, endUs }, words }) => ({
       ...words,
       // The timeout's button takes the place of the detection's explanation.
-      ...((isBrief || (timeout && name === 'detect' && name !== selected)) && { explanation: '' }),
+      ...((isBrief || (timeout && name === 'detect' && name !== selected)) && {
+        explanation: '',
+      }),
       leftEm: emAt(startUs),
       rightEm: emAt(endUs < 0 ? knownUs : endUs),
       isOpen: endUs < 0,

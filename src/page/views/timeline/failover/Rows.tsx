@@ -8,6 +8,7 @@ import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 import styles from './Rows.module.css';
 import { useRunningLabels } from './runningLabels.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The padding around a label inside its bar. */
 const PADDING_EM = 0.9;
@@ -81,6 +82,7 @@ interface SpanProps {
 }
 
 function Span({ id, span, isSelected }: SpanProps) {
+  const session = useSession();
   const { fromUs, toUs, look, subject, shard = -1, seq, severity, episode } = span;
   const labels =
     subject === undefined
@@ -101,7 +103,7 @@ function Span({ id, span, isSelected }: SpanProps) {
       data-severity={severity}
       data-episode={episode}
       data-selected={isSelected || undefined}
-      style={{ ...period(fromUs, toUs), ...hueOfShard(shard) }}
+      style={{ ...period(fromUs, toUs), ...hueOfShard(session, shard) }}
     >
       {(isMark ? [] : labels).map((label, at) => (
         <b

@@ -4,6 +4,7 @@ import { toggleTimeoutSlider } from '../../../store/timeoutSlider.ts';
 import { useT } from '../../shared/language/useT.ts';
 import styles from './PhaseLane.module.css';
 import type { timeoutOf } from './phaseWords.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 export type NamedTimeout = ReturnType<typeof timeoutOf>;
 
@@ -18,6 +19,7 @@ interface TimeoutButtonProps {
 
 /** Names the timeout and its default in the detection phase, and opens the timeout's slider. */
 export function TimeoutButton({ timeout, freeEm }: TimeoutButtonProps) {
+  const session = useSession();
   const t = useT();
   if (freeEm < ICON_EM) return null;
   const isDefault = timeout.timeout === timeout.defaultTimeout;
@@ -34,7 +36,7 @@ export function TimeoutButton({ timeout, freeEm }: TimeoutButtonProps) {
       data-tip={t('timeline.changeTimeout')}
       // The timeline would take the focus for its cursor.
       onPointerDown={(event) => event.stopPropagation()}
-      onClick={({ currentTarget }) => toggleTimeoutSlider(currentTarget)}
+      onClick={({ currentTarget }) => toggleTimeoutSlider(session, currentTarget)}
     >
       {fitting ?? <SlidersHorizontal size="1.1em" aria-hidden />}
     </button>

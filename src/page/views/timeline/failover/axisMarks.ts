@@ -11,9 +11,8 @@ import type { AxisTick } from '../../../charts/time/placeTicks.ts';
 import { spanUs } from '../../../charts/time/TimeView.ts';
 import { bidiIsolate } from '../../../../model/base/bidiIsolate.ts';
 import { replayedTestOf } from '../../../store/failedTest.ts';
-import { runStore } from '../../../store/run.ts';
 import { hidesCause } from '../../../store/challenge/rules.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
+import { nameOf, namesOf } from '../../../store/nodeNames.ts';
 import { faultLabel } from '../../shared/labels/eventText.ts';
 import type { T } from '../../shared/language/useT.ts';
 import { isLossShown } from './isLossShown.ts';
@@ -22,6 +21,8 @@ import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { MESSAGE_WAIT_US } from '../../../../model/protocol/faults/messageTypes.ts';
 import { TICK_US } from '../../../../model/protocol/failover/phase.ts';
 import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
+import { lessonStore } from '../../../store/lesson/lesson.ts';
+import type { RunSession, Workspace } from '../../../store/session/session.ts';
 
 const FAULT_WORDS = {
   'fault.kill': 'killed',
@@ -50,23 +51,23 @@ const MARK_GRAINS = 3;
 const APART = 0.1;
 
 /** Returns the marks in the order in which they get room for their labels. */
-export function axisMarks(facts: LaneFacts): readonly AxisMark[] {
+export function axisMarks(session: RunSession, facts: LaneFacts): readonly AxisMark[] {
   const { t, summary, episode, view } = facts;
-  const faults = faultsIn(facts);
+  const faults = faultsIn(session.workspace, facts);
   const shown = episodesIn(summary.episodes, view);
   const startOf = (one: Episode): AxisMark => {
     const cut = faults.find((fault) => fault.atUs === one.startUs && isLinkCut(fault));
-    const mark = startMark(t, one, summary.episodes);
+    const mark = startMark(session, t, one, summary.episodes);
     return cut && startWord(one.source) === 'partitioned'
-      ? { ...mark, label: labelOf(t, cut), shorter: [t('failover.partition')] }
+      ? { ...mark, label: labelOf(session, t, cut), shorter: [t('failover.partition')] }
       : mark;
   };
   const others = new Map(shown.map((one) => [one.startUs, one]));
   others.delete(episode?.startUs ?? -1);
   const starts = [...others.values()].toReversed().map((one) => ({ ...startOf(one), faults: 1 }));
   const own = episode && [
-    ...(episode.endUs < 0 ? [] : [endMark(facts, episode)]),
-    ...leadInMarks(t, episode),
+    ...(episode.endUs < 0 ? [] : [endMark(session, facts, episode)]),
+    ...leadInMarks(session, t, episode),
     startOf(episode),
   ];
   const unnamed = faults.filter((fault) => !beginsEpisode(fault, shown));
@@ -74,22 +75,25 @@ export function axisMarks(facts: LaneFacts): readonly AxisMark[] {
     ...(own ?? []),
     ...starts,
     ...(episode ? lossMarks(facts, episode) : []),
-    ...faultMarks(facts, unnamed).toReversed(),
+    ...faultMarks(session, facts, unnamed).toReversed(),
   ];
-  return [...marks, ...strikeMarks(t, marks)];
+  return [...marks, ...strikeMarks(session, t, marks)];
 }
 
 /** Marks where a failed test's fault struck, unless that fault has its own mark, as a crash has. */
-function strikeMarks(t: T, others: readonly AxisMark[]): readonly AxisMark[] {
-  const failure = replayedTestOf(runStore.getState());
+function strikeMarks(session: RunSession, t: T, others: readonly AxisMark[]): readonly AxisMark[] {
+  const failure = replayedTestOf(session.state);
   if (failure === null || others.some(({ value }) => value === failure.atUs)) return [];
   const label = t('timeline.markStrike', { fault: bidiIsolate(failure.fault) });
   return [{ value: failure.atUs, label, look: 'event', faults: 1 }];
 }
 
 /** In a challenge, finding the fault is the learner's task. */
-function faultsIn({ model: { faults }, view, trace }: LaneFacts): readonly TraceEvent[] {
-  if (hidesCause()) return [];
+function faultsIn(
+  workspace: Workspace,
+  { model: { faults }, view, trace }: LaneFacts,
+): readonly TraceEvent[] {
+  if (hidesCause(lessonStore.get(workspace))) return [];
   const first = faults.firstFrom(view.fromUs - MESSAGE_WAIT_US);
   return [...faults.refs.subarray(first, faults.firstFrom(view.toUs))]
     .flatMap((seq) => trace.bySeq(seq) ?? [])
@@ -122,7 +126,11 @@ function beginsEpisode({ kind, node, atUs }: TraceEvent, episodes: readonly Epis
 }
 
 /** Faults that are too close to be drawn apart share a mark, which counts them. */
-function faultMarks({ t, view }: LaneFacts, faults: readonly TraceEvent[]): readonly AxisMark[] {
+function faultMarks(
+  session: RunSession,
+  { t, view }: LaneFacts,
+  faults: readonly TraceEvent[],
+): readonly AxisMark[] {
   const steps = new Map<number, { readonly first: TraceEvent; faults: number; repairs: number }>();
   for (const fault of faults) {
     const at = Math.floor(fault.atUs / Math.max(1, MARK_GRAINS * grainOf(view)));
@@ -134,7 +142,7 @@ function faultMarks({ t, view }: LaneFacts, faults: readonly TraceEvent[]): read
     const isSingle = counts.faults + counts.repairs === 1;
     return {
       value: first.atUs,
-      label: isSingle ? labelOf(t, first) : countFaults(t, counts.faults, counts.repairs),
+      label: isSingle ? labelOf(session, t, first) : countFaults(t, counts.faults, counts.repairs),
       look: 'event',
       ...counts,
       ...(isSingle && isLinkCut(first) && { shorter: [t('failover.partition')] }),
@@ -150,11 +158,14 @@ export function countFaults(t: T, faults: number, repairs: number): string {
 }
 
 /** A cut may be partial or one-way, and then isolates no node. */
-function labelOf(t: T, fault: TraceEvent): string {
-  if (fault.kind !== 'fault.cut') return faultLabel(fault, nameOf, t);
+function labelOf(session: RunSession, t: T, fault: TraceEvent): string {
+  if (fault.kind !== 'fault.cut') return faultLabel(session, fault, namesOf(session), t);
   if (!isLinkCut(fault)) return t('failover.partition');
   const { from, to } = fault.facts;
-  return t('timeline.markLinkCut', { from: nameOf(Number(from)), to: nameOf(Number(to)) });
+  return t('timeline.markLinkCut', {
+    from: nameOf(session, Number(from)),
+    to: nameOf(session, Number(to)),
+  });
 }
 
 /** Whether a fault cuts only the link between two nodes. */
@@ -180,7 +191,7 @@ function lossMarks({ t, summary, model, view }: LaneFacts, episode: Episode): re
  * Returns the axis label for the fault that caused a failover, such as `A killed`. The label covers
  * all failovers that began at the same time as this one.
  */
-function startMark(t: T, episode: Episode, all: readonly Episode[]): AxisTick {
+function startMark(session: RunSession, t: T, episode: Episode, all: readonly Episode[]): AxisTick {
   const { source, startUs } = episode;
   const word = startWord(source);
   const alike = all.filter((one) => one.startUs === startUs && startWord(one.source) === word);
@@ -188,7 +199,7 @@ function startMark(t: T, episode: Episode, all: readonly Episode[]): AxisTick {
   const names =
     masters.length > NAMES_MAX
       ? t('failover.masters', { count: masters.length })
-      : formatList(t, masters.map(nameOf));
+      : formatList(t, masters.map(namesOf(session)));
   return {
     value: startUs,
     label: t(`failover.start_${word}`, { names }),
@@ -212,20 +223,20 @@ function beganWithOrder(failover: FailoverPhases): boolean {
 }
 
 /** Returns the axis label for the start of an outage that precedes the fault, if there is one. */
-function leadInMarks(t: T, { phases, master }: Episode): readonly AxisTick[] {
+function leadInMarks(session: RunSession, t: T, { phases, master }: Episode): readonly AxisTick[] {
   const [first] = phases;
   if (first?.name !== 'shutdown' && first?.name !== 'earlier') return [];
-  const label = t(`failover.start_${first.name}`, { names: nameOf(master) });
+  const label = t(`failover.start_${first.name}`, { names: nameOf(session, master) });
   return [{ value: first.startUs, label, look: 'event' }];
 }
 
-function endMark({ t, summary, view }: LaneFacts, episode: Episode): AxisMark {
+function endMark(session: RunSession, { t, summary, view }: LaneFacts, episode: Episode): AxisMark {
   const { judgedBy, outages } = summary.availability;
   const { endUs, outage, shard, successor } = episode;
   const word = endWord(episode, judgedBy);
   const params = {
     after: formatDuration(endUs - originOf(episode)),
-    name: nameOf(successor),
+    name: nameOf(session, successor),
     shard: summary.shards[shard]?.letter ?? '',
   };
   const mark = (label: string): AxisMark => {

@@ -10,6 +10,7 @@ import { groupDigits } from '../../../../model/base/groupDigits.ts';
 import { formatDuration } from '../../../../model/base/formatTime.ts';
 import type { T } from '../../shared/language/useT.ts';
 import { explainElection, explainPhase, phaseName } from './phaseWords.ts';
+import type { Workspace } from '../../../store/session/session.ts';
 
 type NameOf = (node: number) => string;
 
@@ -25,6 +26,7 @@ const LONG_US = 100_000_000;
 
 /** Returns every phase of a failover, as its details list them. */
 export function phaseRows(
+  workspace: Workspace,
   t: T,
   episode: Episode,
   nowUs: number,
@@ -34,7 +36,8 @@ export function phaseRows(
     ...phase,
     title: phaseName(t, phase, episode),
     originUs: originOf(episode),
-    explanation: at < episode.phases.length ? explainPhase(t, phase, episode, nameOf) : '',
+    explanation:
+      at < episode.phases.length ? explainPhase(workspace, t, phase, episode, nameOf) : '',
   }));
 }
 

@@ -18,6 +18,8 @@ import {
   formatTimeout,
 } from '../../../../text/sentences/headline/failoverWords.ts';
 import { hidesCause } from '../../../store/challenge/rules.ts';
+import { lessonStore } from '../../../store/lesson/lesson.ts';
+import type { Workspace } from '../../../store/session/session.ts';
 
 type NameOf = (node: number) => string;
 
@@ -65,11 +67,23 @@ export function timeoutOf(failover: FailoverPhases) {
  * @returns an empty string for a phase that has not begun, so that the chart never reveals future
  *   events
  */
-export function explainPhase(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
-  return respaced(sentenceOf(t, phase, episode, nameOf));
+export function explainPhase(
+  workspace: Workspace,
+  t: T,
+  phase: EpisodePhase,
+  episode: Episode,
+  nameOf: NameOf,
+): string {
+  return respaced(sentenceOf(workspace, t, phase, episode, nameOf));
 }
 
-function sentenceOf(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf): string {
+function sentenceOf(
+  workspace: Workspace,
+  t: T,
+  phase: EpisodePhase,
+  episode: Episode,
+  nameOf: NameOf,
+): string {
   const { name, state } = phase;
   const { source, master, successor, isReplaced } = episode;
   // Only the sentence about a promotion does not begin with the replica.
@@ -92,7 +106,7 @@ function sentenceOf(t: T, phase: EpisodePhase, episode: Episode, nameOf: NameOf)
   if (name === 'write') return explainRecovery(t, phase, episode, names);
   if (source.kind !== 'automatic') return t(`failover.manual_${name as 'vote'}`, names);
   const { failover } = source;
-  if (state === 'blocked') return describeBlocker(t, phase, failover, nameOf);
+  if (state === 'blocked') return describeBlocker(workspace, t, phase, failover, nameOf);
   const about = { ...names, ...timeoutOf(failover) };
   return failover.by === 'cluster'
     ? explainCluster(t, phase, failover, about)
@@ -248,12 +262,13 @@ function explainReconfiguration(
 }
 
 function describeBlocker(
+  workspace: Workspace,
   t: T,
   { name }: EpisodePhase,
   failover: FailoverPhases,
   nameOf: NameOf,
 ): string {
-  if (hidesCause()) return t('failover.block_hidden');
+  if (hidesCause(lessonStore.get(workspace))) return t('failover.block_hidden');
   const obstacle = describeObstacle(failover, nameOf, t);
   const isTimedOut = failover.by === 'sentinels' && failover.lastAbort === 'slave-timeout';
   return name === 'promote' && isTimedOut && failover.waitingFor?.kind === 'retry'

@@ -6,11 +6,11 @@ import { useLayoutEffect, type RefObject } from 'react';
 import { outagesOf } from '../../../../analysis/runs/outcome.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
-import { runStore } from '../../../store/run.ts';
 import { setText } from '../../../ui/setText.ts';
 import { outageLabels, unnamedLabels } from '../../shared/labels/serviceWords.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 import { isOutageOf } from '../../../../model/protocol/failover/outages.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** Replaces the digits of the running labels, so that a row is unchanged while only time passes. */
 export function withStableLabels(row: LaneRow): LaneRow {
@@ -36,19 +36,20 @@ export function labelsAt(t: T, span: LaneSpan, summary: RunSummary | null): read
 
 /** @param bar the element that has one child for each label */
 export function useRunningLabels(bar: RefObject<HTMLElement | null>, span: LaneSpan): void {
+  const session = useSession();
   const t = useT();
   useLayoutEffect(() => {
     const element = bar.current;
     if (span.isMasked !== true || element === null) return undefined;
     const write = (): void => {
-      const labels = labelsAt(t, span, runStore.getState().summary);
+      const labels = labelsAt(t, span, session.state.summary);
       element.setAttribute('data-tip', labels[0] ?? '');
       for (const [at, child] of [...element.children].entries())
         setText(child, labels[at] ?? labels.at(-1) ?? '');
     };
     write();
-    return runStore.subscribe(({ summary }, previous) => {
+    return session.subscribe(({ summary }, previous) => {
       if (summary !== previous.summary) write();
     });
-  }, [bar, span, t]);
+  }, [session, bar, span, t]);
 }

@@ -11,13 +11,12 @@ import type {
 } from '../../../../model/protocol/failover/Failover.ts';
 import { describeTimeout } from '../../../../text/sentences/headline/failoverWords.ts';
 import { useAllows } from '../../../store/challenge/rules.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
 import { useNodeFacts } from '../../../store/nodeFacts.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
-import { isClusterRun, runStore, useRun } from '../../../store/run.ts';
+import { nameOf, namesOf } from '../../../store/nodeNames.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { RaceChart } from '../../shared/race/RaceChart.tsx';
@@ -28,6 +27,8 @@ import { exposedSentence } from './exposedSentence.ts';
 import { failoverSentence } from './failoverSentence.ts';
 import { phaseCsv, PhaseTable } from './PhaseTable.tsx';
 import { recoveryFacts } from './sentenceWords.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 const Wave = lazyComponent(() => import('./Wave.tsx').then((part) => part.Wave));
 
@@ -65,11 +66,12 @@ export function FailoverDetails({ episode, selected }: DetailsProps) {
 }
 
 function OneFailover({ episode, selected }: DetailsProps & { readonly episode: Episode }) {
+  const session = useSession();
   const t = useT();
   const chart = useRef<HTMLDivElement>(null);
   const { source, master, successor, isReplaced } = episode;
   const failover = source.kind === 'automatic' ? source.failover : null;
-  const names = { master: nameOf(master), winner: nameOf(successor) };
+  const names = { master: nameOf(session, master), winner: nameOf(session, successor) };
   return (
     <div className={styles.part}>
       <div className={styles.head}>
@@ -88,13 +90,13 @@ function OneFailover({ episode, selected }: DetailsProps & { readonly episode: E
           name="failover"
           title={t('phases.title')}
           chart={chart}
-          rows={() => phaseCsv(episode)}
+          rows={() => phaseCsv(session, episode)}
         />
       </div>
       <div ref={chart}>
         <PhaseTable episode={episode} selected={selected} />
         <p className={styles.sentence}>
-          <LiveText subscribe={onTick} read={() => explain(t, episode)} />
+          <LiveText read={() => explain(session, t, episode)} />
         </p>
         {failover?.by === 'cluster' && failover.race && <RaceChart failover={failover} />}
       </div>
@@ -103,29 +105,36 @@ function OneFailover({ episode, selected }: DetailsProps & { readonly episode: E
 }
 
 /** Explains why the failover happened or, at the cursor's time, what it is waiting for. */
-function explain(t: T, episode: Episode): string {
-  const { summary } = runStore.getState();
+function explain(session: RunSession, t: T, episode: Episode): string {
+  const { summary } = session.state;
   const { source } = episode;
-  if (source.kind === 'manual') return explainHandover(t, source.handover);
+  if (source.kind === 'manual') return explainHandover(session, t, source.handover);
   if (source.kind === 'unmonitored') return t('phases.noCluster');
   const isSame = ({ id, master }: FailoverPhases): boolean =>
     id === source.failover.id && master === episode.master;
   const failover = failoversOf(summary).find(isSame);
   const now = summary?.episodes.find((one) => episodeKey(one) === episodeKey(episode));
   if (summary === null || !now || failover === undefined) return '';
-  const facts = { nameOf, nowUs: summary.nowUs, originUs: originOf(episode) };
+  const facts = {
+    nameOf: namesOf(session),
+    nowUs: summary.nowUs,
+    originUs: originOf(episode),
+  };
   const handover = now.source.kind === 'automatic' ? now.source.handover : undefined;
   const sentence = failoverSentence({ ...recoveryFacts(failover, now), ...facts }, t);
-  return joinSentences([sentence, handover === undefined ? '' : explainHandover(t, handover)]);
+  return joinSentences([
+    sentence,
+    handover === undefined ? '' : explainHandover(session, t, handover),
+  ]);
 }
 
-function explainHandover(t: T, handover: ManualFailover): string {
+function explainHandover(session: RunSession, t: T, handover: ManualFailover): string {
   const { how, master, replica, wonAtUs } = handover;
-  const names = { master: nameOf(master), replica: nameOf(replica) };
+  const names = { master: nameOf(session, master), replica: nameOf(session, replica) };
   const isForced = how !== 'default' && how !== 'plain' && wonAtUs >= 0;
   const us = waitedUs(handover);
   return joinSentences([
-    describeTimeout(handover, nameOf, t),
+    describeTimeout(handover, namesOf(session), t),
     isForced ? t('phases.handoverForced', { ...names, how: how.toUpperCase() }) : '',
     us >= 0 ? t('phases.handoverWaited', { ...names, time: formatDuration(us) }) : '',
   ]);
@@ -148,11 +157,12 @@ function NoFailover() {
 
 /** Lists the problems that block writes now, and those that would block the next failover. */
 function Problems() {
+  const session = useSession();
   const t = useT();
   const sentences = useRun(({ summary }) =>
     [
-      ...(summary?.causes ?? []).map((cause) => activeCauseSentence(cause, nameOf, t)),
-      ...(summary?.exposed ?? []).map((one) => exposedSentence(one, nameOf, t)),
+      ...(summary?.causes ?? []).map((cause) => activeCauseSentence(cause, namesOf(session), t)),
+      ...(summary?.exposed ?? []).map((one) => exposedSentence(one, namesOf(session), t)),
     ].join('\n'),
   );
   return [...new Set(sentences.split('\n'))].map(

@@ -10,14 +10,16 @@ import {
 } from '../../../charts/failover/measurePhases.ts';
 import { formatDuration, formatRange } from '../../../../model/base/formatTime.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
-import { runStore, useRun, type RunState } from '../../../store/run.ts';
+import type { RunState } from '../../../store/run.ts';
 import { formatLength, phaseRows, type PhaseRow } from '../failover/phaseRows.ts';
 import { RunningLength } from '../failover/RunningLength.tsx';
 import { latestSummary } from '../../shared/runData/latestSummary.ts';
 import styles from './Details.module.css';
 import { phaseHint, totalHint } from './phaseHint.ts';
 import { replayPhase } from '../../../store/time/replayPhase.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 const VERDICTS = {
   within: [Check, 'phases.verdictWithin'],
@@ -33,14 +35,16 @@ interface PhaseTableProps {
 
 /** Lists the durations that the timeline draws, each beside its expected range. */
 export function PhaseTable({ episode, selected }: PhaseTableProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   // A running phase can become late without any other change.
   useRun((run) =>
-    measurePhases(episode, latestUs(run))
+    measurePhases(episode, latestUs(session, run))
       .map(({ verdict }) => verdict)
       .join(),
   );
-  const rows = phaseRows(t, episode, latestUs(), nameOf);
+  const rows = phaseRows(workspace, t, episode, latestUs(session), namesOf(session));
   const originUs = originOf(episode);
   const { source, outage } = episode;
   const failover = source.kind === 'automatic' ? source.failover : null;
@@ -110,6 +114,7 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
 
 /** The name of a phase that has begun is a button, which replays it. */
 function PhaseName({ row }: { readonly row: PhaseRow }): ReactNode {
+  const session = useSession();
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   if (row.startUs < 0 || isLive) return <th scope="row">{row.title}</th>;
@@ -119,7 +124,7 @@ function PhaseName({ row }: { readonly row: PhaseRow }): ReactNode {
         type="button"
         className={styles.replay}
         title={t('failover.replayPhase')}
-        onClick={() => void replayPhase(row)}
+        onClick={() => void replayPhase(session, row)}
       >
         {row.title}
       </button>
@@ -149,8 +154,8 @@ function Verdict({ verdict }: Pick<PhaseRow, 'verdict'>) {
   );
 }
 
-function latestUs({ summary }: RunState = runStore.getState()): number {
-  return summary === null ? 0 : latestSummary(summary).nowUs;
+function latestUs(session: RunSession, { summary }: RunState = session.state): number {
+  return summary === null ? 0 : latestSummary(session, summary).nowUs;
 }
 
 function rangeText(t: T, range: DurationRange | null): string {
@@ -162,8 +167,8 @@ function rangeText(t: T, range: DurationRange | null): string {
 const CSV_STATES = { blocked: 'running', abandoned: 'done', skipped: 'never' } as const;
 
 /** Returns the table's data for export. The times of a phase that has not started are empty. */
-export function phaseCsv(episode: Episode): Rows {
-  const nowUs = latestUs();
+export function phaseCsv(session: RunSession, episode: Episode): Rows {
+  const nowUs = latestUs(session);
   const rows = measurePhases(episode, nowUs).map(({ name, state, startUs, endUs, expectedUs }) => [
     name,
     startUs < 0 && state === 'blocked'

@@ -5,7 +5,6 @@ import { mastersThat } from '../../../charts/large/slotShares.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { largeClusterHistory } from '../../shared/largeCluster/largeClusterHistory.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
@@ -13,6 +12,7 @@ import { NameList } from '../../shared/largeCluster/NameList.tsx';
 import styles from './Details.module.css';
 import own from './Wave.module.css';
 import { retryWords, stayWords, waveRows } from './waveWords.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const PERIOD_MS = 200;
 
@@ -75,19 +75,21 @@ export function Wave() {
 
 /** Returns the statistics of the group of overlapping failovers at the displayed time. */
 function useWave(): WaveStats | null {
+  const session = useSession();
+  const workspace = useWorkspace();
   const [wave, setWave] = useState<WaveStats | null>(null);
   useEffect(() => {
     let lastMs = -Infinity;
     let shown = '';
-    return onTick((timeMs) => {
-      const history = largeClusterHistory();
+    return onTick(workspace, (timeMs) => {
+      const history = largeClusterHistory(session);
       if (timeMs - lastMs < PERIOD_MS) return;
       lastMs = timeMs;
-      const figures = waveStats(history?.losses.waves ?? [], runClock().nowUs);
+      const figures = waveStats(history?.losses.waves ?? [], runClock(session).nowUs);
       const text = JSON.stringify(figures);
       if (text !== shown) setWave(figures);
       shown = text;
     });
-  }, []);
+  }, [workspace, session]);
   return wave;
 }

@@ -9,11 +9,10 @@ import { compareStore, useCompare } from '../../../store/compare/compare.ts';
 import { togglePairPlaying } from '../../../store/compare/playhead.ts';
 import { EMBEDDING } from '../../../store/embedding.ts';
 import { setPresenting, useLayout } from '../../../store/layout.ts';
-import { onTick } from '../../../store/link/frameLoop.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import { LiveText } from '../../../ui/LiveText.tsx';
+import { LiveText } from '../../shared/live/LiveText.tsx';
 import { PAIR_RULE } from '../../../store/maskingRules.ts';
 import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyLink } from '../../../store/clipboard.ts';
@@ -58,10 +57,7 @@ export function CompareBar({ pair, view }: CompareBarProps) {
           onClick={() => step('ArrowRight')}
         />
         <b data-testid="compare-clock">
-          <LiveText
-            subscribe={onTick}
-            read={() => formatDelta(compareStore.getState().offsetUs, 10_000)}
-          />
+          <LiveText read={() => formatDelta(compareStore.getState().offsetUs, 10_000)} />
         </b>
         {hasActions(pair) && <small>{t('compare.sinceFault')}</small>}
         <DropMenu

@@ -12,11 +12,14 @@ import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import styles from './Compare.module.css';
 import { describeSetting } from './describePair.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 const FAULT_KINDS = ['kill', 'freeze', 'cutOff', 'machine', 'restart', 'rollout'] as const;
 
 /** Chooses the setting in which the runs differ, and the faults that they share. */
 export function PairControls({ pair }: { readonly pair: RunPair }) {
+  const session = useSession();
   const t = useT();
   const { setup } = pair[0];
   const settings = Object.entries(suggestedSettings(pair[0])).flatMap(([name, values]) =>
@@ -37,7 +40,10 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           hasChevron
         >
           {settings.map(([name, value]) => (
-            <DropItem key={name + value} onSelect={() => compareSetting(settingLine(name, value))}>
+            <DropItem
+              key={name + value}
+              onSelect={() => compareSetting(session, settingLine(name, value))}
+            >
               {describeSetting(t, name, value)}
             </DropItem>
           ))}
@@ -46,7 +52,7 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           label={t('compare.otherSetting')}
           example="repl-backlog-size 10mb"
           action={t('compare.apply')}
-          onSubmit={compareSetting}
+          onSubmit={(line) => compareSetting(session, line)}
         />
       </div>
       <div>
@@ -60,7 +66,7 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           {FAULT_KINDS.map((kind) => {
             const { faults } = defaultCase(kind, setup);
             return (
-              <DropItem key={kind} onSelect={() => void replaceFaults(pair, kind)}>
+              <DropItem key={kind} onSelect={() => void replaceFaults(session, pair, kind)}>
                 {t(`compare.fault_${kind}`, { seconds: Number.parseFloat(faults.at(-1) ?? '') })}
               </DropItem>
             );
@@ -77,8 +83,8 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
   );
 }
 
-function compareSetting(line: string): void {
-  void changeSide(1, line, 0);
+function compareSetting(session: RunSession, line: string): void {
+  void changeSide(session, 1, line, 0);
 }
 
 interface LineFormProps {

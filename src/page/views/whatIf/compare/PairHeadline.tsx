@@ -16,6 +16,7 @@ import { describeBasis, describeNoQuestion, describePairError } from './describe
 import { NoEffect } from './NoEffect.tsx';
 import type { Compared } from './useSides.ts';
 import { needNoFault } from '../../../../analysis/runs/experiments/planRuns.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface HeadlineProps {
   readonly pair: RunPair;
@@ -50,6 +51,7 @@ function headlineOf(t: T, { pair, answer }: HeadlineProps): string {
 }
 
 function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
+  const workspace = useWorkspace();
   const t = useT();
   if (!hasOutcome(pair))
     return (
@@ -64,7 +66,7 @@ function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
   const check = (): void => {
     const question = pairQuestion(pair);
     if (question === null) notify('noQuestion', 'bad', {}, describeNoQuestion(t, pair));
-    else openQuestion(question);
+    else openQuestion(workspace, question);
   };
   return (
     <Button look="strong" onClick={check}>

@@ -20,6 +20,8 @@ import {
 } from './describePair.ts';
 import type { ComparedSide } from './readSide.ts';
 import { SideState } from './SideState.tsx';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface ColumnProps {
   readonly pair: RunPair;
@@ -30,6 +32,8 @@ interface ColumnProps {
 
 /** One run: the ways in which it differs from the other run, and its state at the playhead. */
 export function SideColumn({ pair, index, sides }: ColumnProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { setup } = pair[index];
   const differing = pairDifferences(pair).map(({ name }) => name);
@@ -64,7 +68,7 @@ export function SideColumn({ pair, index, sides }: ColumnProps) {
                 <DropItem
                   key={one}
                   isChosen={one === value}
-                  onSelect={() => void changeSide(index, settingLine(name, one))}
+                  onSelect={() => void changeSide(session, index, settingLine(name, one))}
                 >
                   {describeSetting(t, name, one)}
                 </DropItem>
@@ -77,7 +81,7 @@ export function SideColumn({ pair, index, sides }: ColumnProps) {
           <Button
             look="quiet"
             className={styles.openAlone}
-            onClick={() => void openAlone(pair, index)}
+            onClick={() => void openAlone(workspace, pair, index)}
           >
             {t('compare.openAlone')}
           </Button>
@@ -89,8 +93,8 @@ export function SideColumn({ pair, index, sides }: ColumnProps) {
   );
 }
 
-async function openAlone(pair: RunPair, index: SideIndex): Promise<void> {
+async function openAlone(workspace: Workspace, pair: RunPair, index: SideIndex): Promise<void> {
   const { setup, inputs } = pair[index];
   const atUs = Math.max(0, originsOf(pair)[index] + compareStore.getState().offsetUs);
-  if (await openRun(setup, inputs, atUs)) openDialog(null);
+  if (await openRun(workspace, setup, inputs, atUs)) openDialog(null);
 }

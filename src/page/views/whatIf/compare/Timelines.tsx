@@ -18,6 +18,8 @@ import { Playhead } from './Playhead.tsx';
 import type { ComparedSide } from './readSide.ts';
 import styles from './Results.module.css';
 import type { Compared } from './useSides.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** The minimum distance between two ticks. */
 const TICK_EM = 5;
@@ -52,11 +54,18 @@ function scaleOf(view: TimeView, widthEm: number): AxisScale {
 }
 
 /** Returns the phases of one master's failovers. */
-function phasesOf(t: T, { episodes, summary }: ComparedSide, master: number): readonly PhaseRow[] {
+function phasesOf(
+  workspace: Workspace,
+  t: T,
+  { episodes, summary }: ComparedSide,
+  master: number,
+): readonly PhaseRow[] {
   const nameOf = (node: number): string => nameAt(summary.nodes, node);
   return episodes
     .filter((one) => one.master === master)
-    .flatMap((one) => phaseTracks(t, one, phaseRows(t, one, summary.nowUs, nameOf), nameOf));
+    .flatMap((one) =>
+      phaseTracks(t, one, phaseRows(workspace, t, one, summary.nowUs, nameOf), nameOf),
+    );
 }
 
 interface SideRowsProps {
@@ -66,6 +75,7 @@ interface SideRowsProps {
 }
 
 function SideRows({ side, number, axis }: SideRowsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { summary, model, episode, episodes, originUs, host } = side;
   const view = { fromUs: originUs + axis.fromUs, toUs: originUs + axis.toUs };
@@ -91,7 +101,7 @@ function SideRows({ side, number, axis }: SideRowsProps) {
           <PhaseLane
             key={master}
             title={t('compare.phasesOf', { name: nameAt(summary.nodes, master) })}
-            phases={phasesOf(t, side, master)}
+            phases={phasesOf(workspace, t, side, master)}
             readRange={() => [view, view.toUs]}
           />
         ))}

@@ -25,7 +25,7 @@ const SPAN_MIN_US = 1_000_000;
 
 export function readSide(run: SimulatedRun): ComparedSide {
   const { summary, host } = run;
-  const model = emptyModel(summary, null, run);
+  const model = emptyModel(host.workspace.session, summary);
   appendTrace(model, host.trace.events);
   const { episodes } = summary;
   return {

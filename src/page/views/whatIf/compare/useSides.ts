@@ -10,6 +10,8 @@ import { clampOffset, drivePlayhead } from '../../../store/compare/playhead.ts';
 import { SideHost } from '../../../store/compare/SideHost.ts';
 import { showPair } from '../../../store/compare/showPair.ts';
 import { readSide, sharedView, type ComparedSide } from './readSide.ts';
+import type { Workspace } from '../../../store/session/session.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 export interface Compared {
   readonly sides: Both<ComparedSide>;
@@ -18,12 +20,20 @@ export interface Compared {
 
 /** Simulates a pair in two workers. Returns null until the results of this very pair are ready. */
 export function useSides(pair: RunPair): Answer<Compared> | null {
+  const workspace = useWorkspace();
   const [result, setResult] = useState<readonly [RunPair, Answer<Compared>] | null>(null);
-  useEffect(() => startPair(pair, (answer) => setResult([pair, answer])), [pair]);
+  useEffect(
+    () => startPair(workspace, pair, (answer) => setResult([pair, answer])),
+    [workspace, pair],
+  );
   return result?.[0] === pair ? result[1] : null;
 }
 
-function startPair(pair: RunPair, report: (answer: Answer<Compared>) => void): () => void {
+function startPair(
+  workspace: Workspace,
+  pair: RunPair,
+  report: (answer: Answer<Compared>) => void,
+): () => void {
   const hosts = mapBoth(pair, () => new SideHost());
   let isStopped = false;
   let stopPlayhead: (() => void) | undefined;
@@ -42,7 +52,7 @@ function startPair(pair: RunPair, report: (answer: Answer<Compared>) => void): (
     const offsetUs = clampOffset(compareStore.getState().offsetUs, view);
     await Promise.all(sides.map(({ host, originUs }) => host.show(originUs + offsetUs)));
     if (isStopped) return;
-    stopPlayhead = drivePlayhead(sides, view, onFailure);
+    stopPlayhead = drivePlayhead(workspace, sides, view, onFailure);
     report(ok({ sides, view }));
   };
   start().catch(onFailure);

@@ -4,7 +4,7 @@ import type { ExternalClientCause } from '../../../../model/protocol/causes/caus
 import type { CauseFactor, ClientProbeResult } from '../../../../model/protocol/Diagnosis.ts';
 import { factsOfNow } from '../../../store/nodeFacts.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
-import { isClusterRun, runStore } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { adviceFor } from '../../../../text/sentences/diagnosis/causeAdvice.ts';
 import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 import {
@@ -13,6 +13,8 @@ import {
   type ConnectionTarget,
   type ConnectLibrary,
 } from './connectCode.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './DiagnosisView.module.css';
 
 type Refused = Extract<CauseFactor, { readonly kind: 'program' }>;
@@ -34,10 +36,11 @@ export function ClientFixes({
   error,
   asked,
 }: Refused & { readonly asked: readonly ClientProbeResult[] }) {
+  const session = useSession();
   const t = useT();
   return (
     <>
-      <TriedNote>{adviceFor(t, id, { node: nameOf(node), master: '', error })}</TriedNote>
+      <TriedNote>{adviceFor(t, id, { node: nameOf(session, node), master: '', error })}</TriedNote>
       {asked[0] !== undefined && (
         <TriedTitle aside={t('diagnosis.writesEach', { count: asked[0].sent })}>
           {t('diagnosis.tried')}
@@ -46,7 +49,7 @@ export function ClientFixes({
       <ul>
         {asked.map((one, at) => (
           <li key={`${one.node} ${one.follows}`} className={styles.asked}>
-            <strong>{describeClientMode(one, at === 0, t)}</strong>
+            <strong>{describeClientMode(session, one, at === 0, t)}</strong>
             <div className={styles.share} aria-hidden>
               <i style={{ width: `${(one.answered / one.sent) * 100}%` }} />
             </div>
@@ -54,23 +57,32 @@ export function ClientFixes({
           </li>
         ))}
       </ul>
-      {BY_CONNECTING.has(id) && <Lines connection={connectionFor(node, id)} />}
+      {BY_CONNECTING.has(id) && <Lines connection={connectionFor(session, node, id)} />}
     </>
   );
 }
 
-function describeClientMode({ node, follows }: ClientProbeResult, isAsNow: boolean, t: T): string {
+function describeClientMode(
+  session: RunSession,
+  { node, follows }: ClientProbeResult,
+  isAsNow: boolean,
+  t: T,
+): string {
   if (follows) return t('diagnosis.askFollowing');
-  return t(isAsNow ? 'diagnosis.askAsNow' : 'diagnosis.askOther', { node: nameOf(node) });
+  return t(isAsNow ? 'diagnosis.askAsNow' : 'diagnosis.askOther', { node: nameOf(session, node) });
 }
 
-function connectionFor(node: number, id: ExternalClientCause): ConnectionTarget {
-  const run = runStore.getState();
+function connectionFor(
+  session: RunSession,
+  node: number,
+  id: ExternalClientCause,
+): ConnectionTarget {
+  const run = session.state;
   const { nodes = [], sentinels = [] } = run.summary ?? {};
   const watcher = sentinels.find(
     ({ master }) => nodes[master]?.presentShard === nodes[node]?.presentShard,
   );
-  const master = factsOfNow()[node]?.master ?? -1;
+  const master = factsOfNow(session)[node]?.master ?? -1;
   const to = isClusterRun(run) ? 'cluster' : watcher === undefined ? 'server' : 'sentinel';
   const first = {
     cluster: node,
@@ -82,9 +94,10 @@ function connectionFor(node: number, id: ExternalClientCause): ConnectionTarget 
 }
 
 function Lines({ connection }: { readonly connection: ConnectionTarget }) {
+  const session = useSession();
   const t = useT();
   const [library, choose] = useState<ConnectLibrary>(() => {
-    const own = runStore.getState().summary?.clients.library ?? '';
+    const own = session.state.summary?.clients.library ?? '';
     return LIBRARIES.find((one) => own.startsWith(one)) ?? LIBRARIES[0];
   });
   const chooser = (

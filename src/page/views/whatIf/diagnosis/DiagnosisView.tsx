@@ -1,8 +1,6 @@
 import { formatClock } from '../../../../model/base/formatTime.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { Cause } from '../../../../model/protocol/Diagnosis.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import {
   describeDiagnosis,
   describeFactor,
@@ -13,19 +11,25 @@ import { ClientFixes } from './ClientFixes.tsx';
 import styles from './DiagnosisView.module.css';
 import { Remedies } from './Remedies.tsx';
 import { SearchProgress } from './SearchProgress.tsx';
+import { useRun, useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 /**
  * Shows the problem that clients have, its root cause, and the remedies that were tried in what-if
  * simulations.
  */
 export function DiagnosisView() {
+  const session = useSession();
   const t = useT();
   const diagnosis = useRun((run) => run.diagnosis);
   if (diagnosis === null || diagnosis.symptom === null) return null;
   const { symptom, cause, asked } = diagnosis;
   const [named] = cause?.named ?? [];
   return (
-    <WhatIfColumn title={t('diagnosis.tab')} sentence={describeDiagnosis(diagnosis, nameOf, t)}>
+    <WhatIfColumn
+      title={t('diagnosis.tab')}
+      sentence={describeDiagnosis(diagnosis, namesOf(session), t)}
+    >
       {symptom.kind === 'unserved' && (
         <TriedNote>
           {symptom.answer === ''
@@ -50,6 +54,7 @@ export function DiagnosisView() {
  * summary sentence.
  */
 function Chain({ cause }: { readonly cause: Cause }) {
+  const session = useSession();
   const t = useT();
   if (cause.chain.length < 2) return null;
   return (
@@ -59,7 +64,7 @@ function Chain({ cause }: { readonly cause: Cause }) {
         {cause.chain.map((element) => (
           <li key={JSON.stringify(element)}>
             <time>{'atUs' in element ? formatClock(element.atUs) : ''}</time>
-            {describeFactor(element, nameOf, t)}
+            {describeFactor(element, namesOf(session), t)}
           </li>
         ))}
       </ol>

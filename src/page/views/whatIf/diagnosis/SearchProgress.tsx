@@ -3,17 +3,18 @@ import { useT } from '../../shared/language/useT.ts';
 import type { Diagnosis } from '../../../../model/protocol/Diagnosis.ts';
 import { ENDED, ProcessState } from '../../../../model/protocol/Frame.ts';
 import { useNodeFacts } from '../../../store/nodeFacts.ts';
-import { nameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { describeNodes } from '../../../../text/sentences/diagnosis/diagnosisWords.ts';
 import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 
 /**
  * Shows the partial findings and the progress of the diagnosis while its what-if simulations are
  * running.
  */
 export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
+  const session = useSession();
   const t = useT();
   const facts = useNodeFacts();
   const cards = useRun((run) => run.summary?.nodes);
@@ -23,7 +24,7 @@ export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis })
       facts.flatMap(({ state }, node) =>
         states.includes(state) && !isRemoved(cards?.[node]) ? [node] : [],
       ),
-      nameOf,
+      namesOf(session),
       t,
     );
   const down = namesIn(ENDED);

@@ -6,13 +6,14 @@ import { canRepeat } from '../../../store/behaviourOf.ts';
 import { changesOfOpenRun } from '../../../store/helped/changesOfOpenRun.ts';
 import { coverSide } from '../../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { historyKeyOf, useRun } from '../../../store/run.ts';
+import { historyKeyOf } from '../../../store/run.ts';
 import { DropMenu } from '../../../ui/DropMenu.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { SettingItems } from '../SettingItems.tsx';
 import { TriedNote, WhatIfColumn } from '../WhatIfColumn.tsx';
 import { ChangeTable } from './ChangeTable.tsx';
 import { describeBasis, describeList, describeRefusal } from './describeList.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 import styles from './Helped.module.css';
 
 /** Repeats the open run with each change that fits its harm, and shows what each would have cost. */
@@ -34,17 +35,15 @@ export function HelpedView() {
 }
 
 function useCloseWithRun(): void {
-  const generation = useRun((run) => run.generation);
-  const [openedIn] = useState(generation);
-  useEffect(() => {
-    if (generation !== openedIn) coverSide(null);
-  }, [generation, openedIn]);
+  const workspace = useWorkspace();
+  useEffect(() => workspace.onOpen(() => coverSide(null)), [workspace]);
 }
 
 function List({ historyKey, setup }: { readonly historyKey: string; readonly setup: RunSetup }) {
+  const session = useSession();
   const t = useT();
   // The list stays while the panel is open, even if the run's figures keep growing.
-  const [changes] = useState(() => changesOfOpenRun(historyKey, setup));
+  const [changes] = useState(() => changesOfOpenRun(session, historyKey, setup));
   const list = useStore(changes.list);
   const { original, rows } = list;
   const { sentence, reason } = describeList(t, list);

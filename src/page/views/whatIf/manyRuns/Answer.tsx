@@ -25,6 +25,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { formatTimeLeft } from '../../../../text/sentences/manyRuns/describeProgress.ts';
 import { forecastOf } from '../../../../analysis/runs/experiments/forecast.ts';
 import { describeForecast } from '../../../../text/sentences/manyRuns/describeForecast.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface AnswerProps {
   readonly experiment: Experiment;
@@ -159,6 +160,7 @@ function chartsOf(many: ManyRuns): readonly (readonly [inCase: number, metric: M
  * the runs that have just finished.
  */
 function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
+  const workspace = useWorkspace();
   const t = useT();
   const { question, fullSeeds, elapsedMs } = useManyRuns((state) => state);
   if (question !== experiment.many.question || !isAnswered(experiment)) return null;
@@ -168,7 +170,9 @@ function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
   const time = formatTimeLeft(done, runs, elapsedMs);
   return (
     <p className={styles.more} data-no-picture>
-      <Button onClick={playFullSeeds}>{t('runs.moreSeeds', { seeds: fullSeeds })}</Button>
+      <Button onClick={() => playFullSeeds(workspace)}>
+        {t('runs.moreSeeds', { seeds: fullSeeds })}
+      </Button>
       {t('runs.moreSeedsCost', { runs: formatInteger(runs - done), time })}
     </p>
   );
@@ -176,6 +180,7 @@ function MoreSeeds({ experiment }: { readonly experiment: Experiment }) {
 
 /** Shows how certain a preliminary answer is, and offers to stop once its verdict is decided. */
 function Uncertainty({ many }: { readonly many: ManyRuns }) {
+  const workspace = useWorkspace();
   const t = useT();
   const isPlaying = useManyRuns((state) => state.isPlaying);
   const forecast = forecastOf(many);
@@ -188,7 +193,7 @@ function Uncertainty({ many }: { readonly many: ManyRuns }) {
         <p key={index}>{line}</p>
       ))}
       {forecast.isDecided && isPlaying && (
-        <Button look="strong" onClick={stopPlaying} data-no-picture>
+        <Button look="strong" onClick={() => stopPlaying(workspace)} data-no-picture>
           {t('runs.stopDecided')}
         </Button>
       )}

@@ -10,13 +10,13 @@ import {
 } from '../../../../model/formats/questions/Question.ts';
 import { defaultCase, defaultCases } from '../../../../analysis/runs/experiments/defaultCases.ts';
 import { caseOfRun, deployedBy } from '../../../../analysis/runs/experiments/builtInQuestions.ts';
-import { inputsOfBranch, runStore } from '../../../store/run.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
 import { Fold } from '../../../ui/Fold.tsx';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const EXAMPLES = [
   '0 kill A',
@@ -35,15 +35,17 @@ const EXAMPLES = [
 const SEARCHES = [0, 1, 2, 3] as const;
 
 export function CaseFields({ question }: FieldsProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { cases } = question;
   const deployed = deployedBy(question);
   const [open, setOpen] = useState(-1);
   const add = (one: Case, isOpened = false): void => {
     setOpen(isOpened ? cases.length : -1);
-    editQuestion({ ...question, cases: [...cases, one] });
+    editQuestion(workspace, { ...question, cases: [...cases, one] });
   };
-  const ofOpenRun = (): Case => caseOfRun(runStore.getState().setup ?? deployed, inputsOfBranch());
+  const ofOpenRun = (): Case => caseOfRun(session.state.setup ?? deployed, session.inputs);
   return (
     <Part title={t('runs.happens')}>
       {cases.map((one, index) => (
@@ -59,13 +61,15 @@ export function CaseFields({ question }: FieldsProps) {
             </button>
             <Remove
               name={describeCase(t, one, question, deployed)}
-              onClick={() => editQuestion(withoutCase(question, index))}
+              onClick={() => editQuestion(workspace, withoutCase(question, index))}
             />
           </div>
           {index === open && (
             <CaseEditor
               one={one}
-              onChange={(other) => editQuestion({ ...question, cases: cases.with(index, other) })}
+              onChange={(other) =>
+                editQuestion(workspace, { ...question, cases: cases.with(index, other) })
+              }
             />
           )}
         </div>
@@ -90,13 +94,16 @@ export function CaseFields({ question }: FieldsProps) {
 }
 
 export function SearchFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   return (
     <Fold title={t('runs.search')} note={t(`runs.search_${SEARCHES[question.worst] ?? 0}`)}>
       <select
         aria-label={t('runs.search')}
         value={question.worst}
-        onChange={({ target }) => editQuestion({ ...question, worst: Number(target.value) })}
+        onChange={({ target }) =>
+          editQuestion(workspace, { ...question, worst: Number(target.value) })
+        }
       >
         {SEARCHES.map((depth) => (
           <option key={depth} value={depth}>

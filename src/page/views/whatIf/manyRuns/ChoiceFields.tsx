@@ -4,6 +4,7 @@ import { factorsOf, withFactors } from '../../../../model/formats/questions/fact
 import { inkOfSeries } from '../../../../text/plot/inks.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { Remove, type FieldsProps } from './fields.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Runs.module.css';
 
 /**
@@ -36,6 +37,7 @@ const AS_CODE = {
 
 /** The choices and the shared settings as text, which is how links and files store them. */
 export function ChoiceFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   return (
     <>
@@ -45,7 +47,7 @@ export function ChoiceFields({ question }: FieldsProps) {
         <button
           type="button"
           className={styles.add}
-          onClick={() => editQuestion(withFactors(question, []))}
+          onClick={() => editQuestion(workspace, withFactors(question, []))}
           disabled={question.choices.length > CHOICES_MAX}
           title={t('runs.asTextLimit', { max: CHOICES_MAX })}
         >
@@ -59,7 +61,9 @@ export function ChoiceFields({ question }: FieldsProps) {
           className={styles.code}
           rows={1}
           value={question.settings}
-          onChange={({ target }) => editQuestion({ ...question, settings: target.value })}
+          onChange={({ target }) =>
+            editQuestion(workspace, { ...question, settings: target.value })
+          }
         />
       </label>
       <details className={styles.quiet}>
@@ -72,10 +76,11 @@ export function ChoiceFields({ question }: FieldsProps) {
 }
 
 function ChoiceLines({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { choices } = question;
   const setChoices = (others: readonly string[]): void =>
-    editQuestion({ ...question, choices: others });
+    editQuestion(workspace, { ...question, choices: others });
   return (
     <>
       {choices.map((choice, index) => {

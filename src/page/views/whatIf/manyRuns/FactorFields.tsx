@@ -11,6 +11,7 @@ import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { FactorValues, TypedFactor } from './FactorValues.tsx';
 import { Select, type FieldsProps } from './fields.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Runs.module.css';
 
 /** No setting has this name, because a semicolon separates settings. */
@@ -29,6 +30,7 @@ interface FactorFieldProps extends FieldsProps {
 }
 
 function FactorField({ question, offered, place }: FactorFieldProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const [isTyping, setTyping] = useState(false);
   const factors = factorsOf(question);
@@ -40,6 +42,7 @@ function FactorField({ question, offered, place }: FactorFieldProps) {
     setTyping(setting === TYPED);
     if (setting === TYPED || setting === (factor?.setting ?? '')) return;
     editQuestion(
+      workspace,
       setting === ''
         ? withFactorAt(question, place, null)
         : withOfferedFactor(question, place, setting),

@@ -13,6 +13,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { describeError } from './describeRun.ts';
 import type { FieldsProps } from './fields.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Runs.module.css';
 
 interface PlaceProps extends FieldsProps {
@@ -27,6 +28,7 @@ interface FactorValuesProps extends PlaceProps {
 
 /** Shows a factor's values as chips, each of which removes its value, and a control that adds more. */
 export function FactorValues({ question, place, factor, typical }: FactorValuesProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const [isAdding, setAdding] = useState(false);
   const toggle = useRef<HTMLButtonElement>(null);
@@ -34,7 +36,7 @@ export function FactorValues({ question, place, factor, typical }: FactorValuesP
   const unused = typical.filter((one) => withValue(factor, one).values.length > values.length);
   const isFull = values.length >= FACTOR_VALUES_MAX;
   const change = (changed: Factor): void => {
-    editQuestion(withFactorAt(question, place, changed));
+    editQuestion(workspace, withFactorAt(question, place, changed));
     // The pressed chip is about to disappear.
     toggle.current?.focus();
   };
@@ -103,6 +105,7 @@ const AS_CODE = { required: true, spellCheck: false, autoCapitalize: 'off', auto
 
 /** A form for values that the page does not offer. The question changes only if they are valid. */
 export function TypedFactor({ question, place, factor, onDone }: TypedFactorProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const [problem, setProblem] = useState<string | null>(null);
   const onSubmit = (event: FormEvent<HTMLFormElement>): void => {
@@ -119,7 +122,7 @@ export function TypedFactor({ question, place, factor, onDone }: TypedFactorProp
     const edited = withFactorAt(question, place, changed);
     const read = readChoices(edited);
     if (!read.ok) return setProblem(describeError(read.error, edited));
-    editQuestion(edited);
+    editQuestion(workspace, edited);
     onDone();
   };
   return (

@@ -25,6 +25,7 @@ import {
 } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { PickedRun } from './PickedRun.tsx';
 import { TimeAxis } from '../../shared/chart/TimeAxis.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface ChartProps {
   readonly many: ManyRuns;
@@ -46,6 +47,7 @@ const ROW_PX = 40;
  * simulated run. Measurements from real Redis servers, if there are any, are shown below that row.
  */
 export function MetricChart({ many, inCase, metric, caption }: ChartProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const chart = useRef<HTMLElement>(null);
   const axis = useRef<HTMLDivElement>(null);
@@ -91,7 +93,7 @@ export function MetricChart({ many, inCase, metric, caption }: ChartProps) {
               frame={frame}
               picked={picked?.choice === choice ? picked.run : null}
               onPick={(run) => setPicked({ many, choice, run })}
-              onOpen={(run) => openDot({ choice, inCase, seed: run.seed })}
+              onOpen={(run) => openDot(workspace, { choice, inCase, seed: run.seed })}
             />
             <Figures metric={metric} values={values} />
             {real.length > 0 && (

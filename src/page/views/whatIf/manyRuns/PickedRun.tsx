@@ -8,6 +8,7 @@ import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import styles from './Answer.module.css';
 import { describeAddress } from './describeRun.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface PickedRunProps {
   readonly many: ManyRuns;
@@ -16,6 +17,7 @@ interface PickedRunProps {
 
 /** Describes one run, and offers to open it or to compare it with the same seed of another choice. */
 export function PickedRun({ many, address }: PickedRunProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { choice, inCase, seed } = address;
   const whole = many.runOf(choice, inCase, seed);
@@ -29,7 +31,7 @@ export function PickedRun({ many, address }: PickedRunProps) {
   return (
     <div className={styles.picked} data-no-picture>
       <span>{describeAddress(t, many, address)}</span>
-      <Button look="strong" onClick={() => openDot(address)}>
+      <Button look="strong" onClick={() => openDot(workspace, address)}>
         {t('runs.openRun', { at: formatClock(opensAtUs(whole), 100_000) })}
       </Button>
       {others.length > 0 && (

@@ -13,18 +13,21 @@ import { chooseSeeds, editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { FactorFields } from './FactorFields.tsx';
 import { Select, type FieldsProps } from './fields.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** From 60 seeds on, a finding can state that a factor makes no difference. */
 const SEED_COUNTS = [20, 60, 200, 1_000];
 
 /** The fields of the first view: the faults and the measure of the first case, the factors and the seeds. */
 export function PlotFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { cases } = question;
   const [first] = cases;
   const metrics = metricsOf([{ setup: deployedBy(question) }]);
   const measure = (metric: MetricName): void =>
-    first && editQuestion({ ...question, cases: cases.with(0, { ...first, metrics: [metric] }) });
+    first &&
+    editQuestion(workspace, { ...question, cases: cases.with(0, { ...first, metrics: [metric] }) });
   return (
     <>
       <HappensField question={question} />
@@ -45,6 +48,7 @@ export function PlotFields({ question }: FieldsProps) {
 }
 
 function SeedsField({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const affordable = SEED_COUNTS.filter((seeds) => runCount({ ...question, seeds }) <= RUNS_MAX);
   const counts = [...new Set([...affordable, question.seeds])].toSorted((a, b) => a - b);
@@ -52,7 +56,7 @@ function SeedsField({ question }: FieldsProps) {
     <Select
       label={t('runs.seedsPerPoint')}
       value={String(question.seeds)}
-      onChange={(seeds) => chooseSeeds({ seeds: Number(seeds) })}
+      onChange={(seeds) => chooseSeeds(workspace, { seeds: Number(seeds) })}
     >
       {counts.map((seeds) => (
         <option key={seeds} value={seeds}>
@@ -64,6 +68,7 @@ function SeedsField({ question }: FieldsProps) {
 }
 
 function HappensField({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const [first] = question.cases;
   // The run's own faults stay in the list after the user has tried others.
@@ -73,7 +78,7 @@ function HappensField({ question }: FieldsProps) {
   const byFaults = new Map(all.map((one) => [one.faults.join('\n'), one]));
   const choose = (faults: string): void => {
     const chosen = byFaults.get(faults);
-    if (chosen) editQuestion(withFirstCase(question, chosen));
+    if (chosen) editQuestion(workspace, withFirstCase(question, chosen));
   };
   return (
     <Select label={t('runs.whatHappens')} value={first?.faults.join('\n') ?? ''} onChange={choose}>

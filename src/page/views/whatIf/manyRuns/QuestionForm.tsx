@@ -14,7 +14,6 @@ import {
   type QuestionTopic,
 } from '../../../../analysis/runs/experiments/builtInQuestions.ts';
 import { SEARCH_SEEDS } from '../../../../analysis/runs/experiments/WorstSearch.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import {
   chooseSeeds,
   chooseTopic,
@@ -36,6 +35,7 @@ import styles from './Runs.module.css';
 import { describeProgress } from '../../../../text/sentences/manyRuns/describeProgress.ts';
 import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The form that defines an experiment. On a phone, it is collapsed above the results. */
 export function QuestionForm({ question }: FieldsProps) {
@@ -93,32 +93,35 @@ function DetailedFields({ question }: FieldsProps) {
 
 /** Offers the open run's deployment, if the question is about another one. */
 function OpenDeployment({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const setup = useRun((run) => run.setup);
-  const generation = useRun((run) => run.generation);
-  const isOwnRun = useManyRuns(({ openedGeneration }) => openedGeneration !== generation);
-  const isPlotted = useManyRuns(({ plottedGeneration }) => plottedGeneration === generation);
+  const visitId = useRun((run) => run.visitId);
+  const isOwnRun = useManyRuns(({ openedVisit }) => openedVisit !== visitId);
+  const isPlotted = useManyRuns(({ plottedVisit }) => plottedVisit === visitId);
   if (setup === null || !isOwnRun || isPlotted || isSameDeployment(setup, question.setup))
     return null;
   return (
-    <button type="button" className={styles.add} onClick={() => takeDeployment(setup)}>
+    <button type="button" className={styles.add} onClick={() => takeDeployment(workspace, setup)}>
       {t('runs.takeOpenRun')}
     </button>
   );
 }
 
 function TopicField({ question }: FieldsProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const topic = useManyRuns((state) => state.topic);
   const isUntouched = useManyRuns((state) => state.isUntouched);
-  const hasActions = useRun(() => inputsOfBranch().length > 0);
+  const hasActions = useRun(() => session.inputs.length > 0);
   return (
     <div className={styles.editor}>
       <select
         aria-label={t('runs.question')}
         className={styles.topic}
         value={isUntouched ? (topic ?? '') : ''}
-        onChange={(event) => chooseTopic(event.target.value as QuestionTopic)}
+        onChange={(event) => chooseTopic(workspace, event.target.value as QuestionTopic)}
       >
         {(!isUntouched || topic === null) && (
           <option value="">
@@ -133,14 +136,17 @@ function TopicField({ question }: FieldsProps) {
           </option>
         ))}
       </select>
-      {hasActions && <Button onClick={() => chooseTopic('incident')}>{t('runs.fromRun')}</Button>}
+      {hasActions && (
+        <Button onClick={() => chooseTopic(workspace, 'incident')}>{t('runs.fromRun')}</Button>
+      )}
     </div>
   );
 }
 
 function SeedFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
-  const setSeeds = (seeds: number): void => chooseSeeds({ seeds });
+  const setSeeds = (seeds: number): void => chooseSeeds(workspace, { seeds });
   return (
     <Part title={t('runs.often')}>
       <div className={styles.line}>
@@ -156,7 +162,7 @@ function SeedFields({ question }: FieldsProps) {
           value={question.firstSeed}
           min={0}
           max={SEED_MAX}
-          onChange={(firstSeed) => chooseSeeds({ firstSeed })}
+          onChange={(firstSeed) => chooseSeeds(workspace, { firstSeed })}
         />
       </div>
       {question.worst > 0 && (
@@ -167,6 +173,7 @@ function SeedFields({ question }: FieldsProps) {
 }
 
 function RunButton({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { experiment, isPlaying, elapsedMs, error, isDetailed } = useManyRuns((state) => state);
   const refusal = useMemo(() => refusalOf(question), [question]);
@@ -193,17 +200,19 @@ function RunButton({ question }: FieldsProps) {
         </p>
       )}
       {isPlaying && isAsked ? (
-        <Button onClick={stopPlaying}>{t('runs.stop')}</Button>
+        <Button onClick={() => stopPlaying(workspace)}>{t('runs.stop')}</Button>
       ) : (
         <Button
           look="strong"
           whyNot={isOver ? t('runs.answered') : whyNot}
-          onClick={() => void playQuestion()}
+          onClick={() => void playQuestion(workspace)}
         >
           {isOver ? t('runs.answered') : isAsked && error === null ? t('runs.resume') : begin}
         </Button>
       )}
-      {isPlaying && !isAsked && <Button onClick={stopPlaying}>{t('runs.stop')}</Button>}
+      {isPlaying && !isAsked && (
+        <Button onClick={() => stopPlaying(workspace)}>{t('runs.stop')}</Button>
+      )}
       {(isPlaying || done < all) && (
         <progress
           aria-label={t('runs.progress')}

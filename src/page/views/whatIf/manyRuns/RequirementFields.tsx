@@ -9,6 +9,7 @@ import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** A requirement is an upper limit, so the form offers the complements of these metrics. */
 const HIGHER_IS_BETTER: ReadonlySet<MetricName> = new Set(['servedPerSecond', 'hitRatePercent']);
@@ -21,13 +22,14 @@ const DEFAULT_REQUIREMENT: Requirement = {
 };
 
 export function RequirementFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { requirements, cases } = question;
   if (cases.length === 0) return null;
   const deployed = deployedBy(question);
   const caseNames = cases.map((one) => describeCase(t, one, question, deployed));
   const setRequirements = (others: readonly Requirement[]): void =>
-    editQuestion({ ...question, requirements: others });
+    editQuestion(workspace, { ...question, requirements: others });
   return (
     <Part title={t('runs.requirements')}>
       {requirements.map((demand, index) => (

@@ -27,28 +27,31 @@ import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyLink } from '../../../store/clipboard.ts';
 import { useHasTopBar } from '../../shared/runData/useHasTopBar.ts';
 import { usePausedRun } from '../../shared/runData/usePausedRun.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** Browsers limit how often the address can change, so it is not updated while the user types. */
 const QUIET_MS = 400;
 
 /** The "Many runs" page: the experiment's definition on the left and its results on the right. */
 export function RunsPage() {
+  const workspace = useWorkspace();
   const isOpen = useLayout((layout) => layout.dialog === 'runs');
   const question = useManyRuns((state) => state.question);
   useLayoutEffect(() => {
-    if (isOpen) void prepareQuestion();
-  }, [isOpen]);
+    if (isOpen) void prepareQuestion(workspace);
+  }, [workspace, isOpen]);
   return isOpen && question !== null ? <OpenPage question={question} /> : null;
 }
 
 function OpenPage({ question }: { readonly question: Question }) {
+  const workspace = useWorkspace();
   const t = useT();
   const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
   const hasTopBar = useHasTopBar();
   usePausedRun();
   useAddress(question, experiment?.many.question === question);
-  useEffect(() => keepPoolWarm(), []);
+  useEffect(() => keepPoolWarm(workspace), [workspace]);
   const copying = useExport(QUESTION_RULE, t('runs.copyLink'), (shared) =>
     copyLink(linkOfQuestion(shared), t('runs.linkTooLong')),
   );
@@ -105,6 +108,7 @@ interface ExportMenuProps {
 }
 
 function ExportMenu({ question, answer, onSave }: ExportMenuProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const experiment = useManyRuns((state) => state.experiment);
   const isPlaying = useManyRuns((state) => state.isPlaying);
@@ -130,7 +134,7 @@ function ExportMenu({ question, answer, onSave }: ExportMenuProps) {
         </>
       )}
       <DropItem onSelect={() => onSave(question)}>{t('runs.saveFile')}</DropItem>
-      <DropItem onSelect={chooseRunFile}>{t('runs.openFile')}</DropItem>
+      <DropItem onSelect={() => chooseRunFile(workspace)}>{t('runs.openFile')}</DropItem>
     </DropMenu>
   );
 }

@@ -14,6 +14,7 @@ import { useT } from '../../shared/language/useT.ts';
 import answerStyles from './Answer.module.css';
 import { describeRun } from './describeRun.ts';
 import { MetricTable } from './MetricTable.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Runs.module.css';
 
 interface RunsTableProps {
@@ -47,6 +48,7 @@ export function RunsTable({ many, sweep }: RunsTableProps) {
 }
 
 function Rows({ sweep }: Pick<RunsTableProps, 'sweep'>) {
+  const workspace = useWorkspace();
   const t = useT();
   const { factors, series, metric, inCase } = sweep;
   const runs = series.flatMap(({ level, points }) =>
@@ -79,7 +81,7 @@ function Rows({ sweep }: Pick<RunsTableProps, 'sweep'>) {
                 <button
                   type="button"
                   className={styles.add}
-                  onClick={() => openDot({ choice: point.choice, inCase, seed })}
+                  onClick={() => openDot(workspace, { choice: point.choice, inCase, seed })}
                 >
                   {t('runs.runSeed', { seed })}
                 </button>{' '}

@@ -8,12 +8,14 @@ import {
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { Fold } from '../../../ui/Fold.tsx';
 import { NumberInput, type FieldsProps } from './fields.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Runs.module.css';
 
 const COUNTS = [1, 2, 3];
 
 /** Shows the sites and their nodes. Clicking a node moves it to the next site. */
 export function SiteFields({ question }: FieldsProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { names, roundTripMs } = sitesOf(question);
   return (
@@ -26,7 +28,7 @@ export function SiteFields({ question }: FieldsProps) {
               type="button"
               className={styles.chip}
               aria-pressed={count === Math.max(1, names.length)}
-              onClick={() => editQuestion(withSiteCount(question, count))}
+              onClick={() => editQuestion(workspace, withSiteCount(question, count))}
             >
               {t('runs.sites', { count })}
             </button>
@@ -44,7 +46,7 @@ export function SiteFields({ question }: FieldsProps) {
                   className={styles.chip}
                   title={t('runs.moveNode', { name, site })}
                   aria-label={t('runs.moveNode', { name, site })}
-                  onClick={() => editQuestion(withNodeInSite(question, name, site))}
+                  onClick={() => editQuestion(workspace, withNodeInSite(question, name, site))}
                 >
                   {name}
                 </button>
@@ -58,7 +60,7 @@ export function SiteFields({ question }: FieldsProps) {
             value={roundTripMs}
             min={0}
             max={10_000}
-            onChange={(ms) => editQuestion(withSiteLatency(question, ms))}
+            onChange={(ms) => editQuestion(workspace, withSiteLatency(question, ms))}
           />
         )}
       </div>

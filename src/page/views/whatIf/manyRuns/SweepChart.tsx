@@ -14,6 +14,7 @@ import { PickedRun } from './PickedRun.tsx';
 import styles from './Plot.module.css';
 import { RunsTable } from './RunsTable.tsx';
 import { Shapes } from './Shapes.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface SweepChartProps {
   readonly many: ManyRuns;
@@ -22,6 +23,7 @@ interface SweepChartProps {
 
 /** One metric of one case, plotted against the factors, beside its phases and the picked run. */
 export function SweepChart({ many, sweep }: SweepChartProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { inCase } = sweep;
   const [chosen, setChosen] = useState<(PickedDot & { readonly many: ManyRuns }) | null>(() => {
@@ -39,7 +41,7 @@ export function SweepChart({ many, sweep }: SweepChartProps) {
         picked={picked}
         pickedText={picked ? describeAddress(t, many, picked) : undefined}
         onPick={(dot) => setChosen({ ...dot, many })}
-        onOpen={({ choice, seed }) => openDot({ choice, seed, inCase })}
+        onOpen={({ choice, seed }) => openDot(workspace, { choice, seed, inCase })}
       />
       <div className={styles.side}>
         {phases && <Phases data={phases} />}

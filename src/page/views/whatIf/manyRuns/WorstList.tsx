@@ -21,6 +21,7 @@ import {
   formatDistributionInline,
 } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { describeLossReason } from './describeRun.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 interface WorstListProps {
   readonly search: WorstSearch;
@@ -32,6 +33,7 @@ interface WorstListProps {
  * against the worst sequence.
  */
 export function WorstList({ search, question }: WorstListProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const chart = useRef<HTMLElement>(null);
   const { findings, cures, tried, done } = search;
@@ -43,8 +45,8 @@ export function WorstList({ search, question }: WorstListProps) {
   const ask = ({ faults }: WorstCase): void => {
     const choices = ['', ...cures.map(({ settings }) => settings)];
     const cases = [{ name: '', faults, metrics: ['lostWrites', 'failedOrBlockedWrites'] as const }];
-    editQuestion({ ...question, choices, cases, requirements: [], worst: 0 });
-    void playQuestion();
+    editQuestion(workspace, { ...question, choices, cases, requirements: [], worst: 0 });
+    void playQuestion(workspace);
   };
   return (
     <figure ref={chart} className={styles.worst} aria-label={title}>
@@ -68,7 +70,7 @@ export function WorstList({ search, question }: WorstListProps) {
               <span className={styles.buttons} data-no-picture>
                 <Button
                   aria-label={t('runs.worstOpenRow', { row })}
-                  onClick={() => void openWholeRun(search.runOf(finding))}
+                  onClick={() => void openWholeRun(workspace, search.runOf(finding))}
                 >
                   {t('runs.worstOpen')}
                 </Button>

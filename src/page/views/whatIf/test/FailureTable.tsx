@@ -18,6 +18,7 @@ import { AlikeFailures } from './AlikeFailures.tsx';
 import { describeFailure, formatOutage } from './describeFailure.ts';
 import { NextStep } from './NextStep.tsx';
 import { rankFailures, verdictAt } from './tableRows.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Test.module.css';
 
 /**
@@ -92,12 +93,13 @@ export function FailureTable({ test }: { readonly test: Test }) {
 }
 
 function ChangeMenu({ test }: { readonly test: Test }) {
+  const workspace = useWorkspace();
   const t = useT();
   const [base, changed] = test.columns;
   if (base === undefined) return null;
   const { setup } = base.run;
   const choose = async (setting: string): Promise<void> => {
-    const error = await trySetting(test, setting);
+    const error = await trySetting(workspace, test, setting);
     if (error !== null) notify('said', 'bad', { text: describeInputError(error) });
   };
   return (
@@ -139,6 +141,7 @@ function Bar({ share }: { readonly share: number }) {
 }
 
 function Cell({ test, column, failure, scale }: CellProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const cell = cellOf(column, failure);
   if (!cell.ok)
@@ -147,7 +150,7 @@ function Cell({ test, column, failure, scale }: CellProps) {
   if (cost === null) return <small>{t('test.waiting')}</small>;
   const open = (seed: number): void => {
     const run = cell.value.runOf(0, 0, seed);
-    if (run !== null) void openTestedRun(test, { ...run, atUs: opensAtUs(run) });
+    if (run !== null) void openTestedRun(workspace, test, { ...run, atUs: opensAtUs(run) });
   };
   const { outageS, medianSeed, runs, plannedRuns, problem } = cost;
   const hasBar = outageS > 0 || cost.isDown;

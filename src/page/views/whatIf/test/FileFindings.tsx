@@ -8,6 +8,7 @@ import { checkOf, findingsOf, twinOf, type Test } from '../../../store/test/test
 import { Advice, Finding, LinkButton } from './Finding.tsx';
 import { LOOKUP_NOTE } from './findingOfRow.ts';
 import { headingOfFiles } from './findingsHeading.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Test.module.css';
 
 /** No row of the table leads to the card with the substitutions. */
@@ -61,6 +62,7 @@ interface CardProps {
 }
 
 function FileCard({ test, finding, number }: CardProps) {
+  const workspace = useWorkspace();
   const t = useT();
   const { id, severity, title, detail, fix, diff, fixed } = finding;
   const files = test.source?.files;
@@ -96,7 +98,7 @@ function FileCard({ test, finding, number }: CardProps) {
         </LinkButton>
       )}
       {files && id.startsWith('unknown-image/') && (
-        <LinkButton onClick={() => void testFiles(files.given, [...files.accepted, id])}>
+        <LinkButton onClick={() => void testFiles(workspace, files.given, [...files.accepted, id])}>
           {t('test.acceptImage')}
         </LinkButton>
       )}

@@ -32,9 +32,13 @@ import { describeFailure } from './describeFailure.ts';
 import { LinkButton } from './Finding.tsx';
 import styles from './Test.module.css';
 import { Upgrade } from './Upgrade.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The controls below the table, which add rows or lead to the detailed views. */
 export function FurtherTests({ test }: { readonly test: Test }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [dialog, setDialog] = useState<'upgrade' | 'ci' | null>(null);
   const run = test.columns[0]?.run;
@@ -55,16 +59,16 @@ export function FurtherTests({ test }: { readonly test: Test }) {
           <Menu label={t('test.addFailure')}>{items(unlisted, addFailure)}</Menu>
         )}
         <Menu label={t('test.sideBySide')}>
-          {items(test.failures, watchSideBySide)}
+          {items(test.failures, (...chosen) => watchSideBySide(session, ...chosen))}
           {hasOwnFaults && (
-            <DropItem onSelect={() => compareOpenRun()}>{t('test.ownFaults')}</DropItem>
+            <DropItem onSelect={() => compareOpenRun(session)}>{t('test.ownFaults')}</DropItem>
           )}
         </Menu>
       </div>
       <div className={styles.actions}>
         <Menu label={t('test.moreQuestions')} isLink>
           {topicsFor(run.setup, hasOwnFaults).map((topic) => (
-            <DropItem key={topic} onSelect={() => askAbout(run.setup, topic)}>
+            <DropItem key={topic} onSelect={() => askAbout(workspace, run.setup, topic)}>
               {t(`runs.topic_${topic}`)}
             </DropItem>
           ))}
@@ -122,7 +126,7 @@ function topicsFor(setup: RunSetup, hasOwnFaults: boolean) {
 }
 
 /** Compares the median run with the same seed in the second column, or else on another server. */
-function watchSideBySide({ columns }: Test, failure: CommonFailure): void {
+function watchSideBySide(session: RunSession, { columns }: Test, failure: CommonFailure): void {
   const cells = columns
     .map((column) => cellOf(column, failure))
     .flatMap((one) => (one.ok ? one.value : []));
@@ -131,7 +135,7 @@ function watchSideBySide({ columns }: Test, failure: CommonFailure): void {
     .flatMap((many) => many.runOf(0, 0, seed) ?? [])
     .map(({ setup, inputs }) => ({ setup, inputs }));
   if (first && second) openPair([first, second]);
-  else if (first) void openVariant(first);
+  else if (first) void openVariant(session, first);
 }
 
 function Command({ test, setup }: { readonly test: Test; readonly setup: RunSetup }) {

@@ -14,6 +14,7 @@ import { useT } from '../../shared/language/useT.ts';
 import { LinkButton, showFinding } from './Finding.tsx';
 import { findingOfRow, LOOKUP_NOTE } from './findingOfRow.ts';
 import { costAt } from './tableRows.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
 
 /** Leads from a harmful row to its finding or, if it has none, to the changes that would have helped. */
 export function NextStep({
@@ -23,6 +24,7 @@ export function NextStep({
   readonly test: Test;
   readonly failure: CommonFailure;
 }) {
+  const workspace = useWorkspace();
   const t = useT();
   const cost = costAt(test, failure);
   const harm = isFinished(cost) ? worstHarmOf(cost) : null;
@@ -37,7 +39,8 @@ export function NextStep({
   const run = runOfCell(test.columns[0], failure, worstSeedOf(cost));
   if (run === null || tooLargeToCompare(run) !== null) return null;
   const open = async (): Promise<void> => {
-    if (await openTestedRun(test, { ...run, atUs: opensAtUs(run) })) openWhatWouldHaveHelped();
+    if (await openTestedRun(workspace, test, { ...run, atUs: opensAtUs(run) }))
+      openWhatWouldHaveHelped();
   };
   return <LinkButton onClick={() => void open()}>{t('helped.tab')}</LinkButton>;
 }

@@ -27,8 +27,6 @@ import {
 import { withoutWriteCounts } from '../../../../text/sentences/resilience/withoutWriteCounts.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { behaviourOf, hasSharedMachineOnly } from '../../../store/behaviourOf.ts';
-import { nameOf as nameInOpenRun } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { tryFix } from '../../../store/test/table.ts';
 import { isChangedRun, type Test } from '../../../store/test/test.ts';
 import { runFailure } from '../../../store/test/testRun.ts';
@@ -38,10 +36,14 @@ import { Finding, LinkButton } from './Finding.tsx';
 import { POINTS_MAX } from './findingOfRow.ts';
 import { headingOfRun } from './findingsHeading.ts';
 import { countHarmful } from './tableRows.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
+import { namesOf } from '../../../store/nodeNames.ts';
 import styles from './Test.module.css';
 
 /** The findings of the resilience check, for a deployment without files. */
 export function RunFindings({ test }: { readonly test: Test }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const isOneMachine = useRun(
     (run) => !behaviourOf(run.setup).canVarySetup && hasSharedMachineOnly(run),
@@ -67,11 +69,11 @@ export function RunFindings({ test }: { readonly test: Test }) {
       {report?.ok && (
         <Report
           report={report.value}
-          nameOf={checkedNames(test)}
+          nameOf={checkedNames(session, test)}
           hasTable={test.failures.length > 0}
           harmfulRows={countHarmful(test)}
           isInHeadline={test.failures.length === 0}
-          onRun={(inputs) => void runFailure(test, inputs)}
+          onRun={(inputs) => void runFailure(workspace, test, inputs)}
           tryFix={fixTrial}
         />
       )}
@@ -85,14 +87,15 @@ export function RunFindings({ test }: { readonly test: Test }) {
 }
 
 export function EmbeddedFindings() {
+  const session = useSession();
   const report = useRun((run) => run.resilience);
   if (report === null || report === 'asked') return null;
   return (
     <section className={styles.findings}>
       <Report
         report={report}
-        nameOf={nameInOpenRun}
-        onRun={(inputs) => void giveTogether(inputs)}
+        nameOf={namesOf(session)}
+        onRun={(inputs) => void giveTogether(session, inputs)}
       />
     </section>
   );

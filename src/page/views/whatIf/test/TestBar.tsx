@@ -7,7 +7,6 @@ import { linkOfTest } from '../../../files/sharedTests.ts';
 import { chooseDeployment, testFiles } from '../../../files/testedFiles.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { copyLink } from '../../../store/clipboard.ts';
-import { useRun } from '../../../store/run.ts';
 import {
   checkOf,
   deploymentOf,
@@ -20,10 +19,12 @@ import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import { describeSubject } from './describeTest.ts';
+import { useRun, useWorkspace } from '../../../store/session/context.ts';
 import styles from './Test.module.css';
 
 /** The top row of Test: the tested deployment, the ways to choose another, and the link. */
 export function TestBar({ test }: { readonly test: Test }) {
+  const workspace = useWorkspace();
   const t = useT();
   const [isPasting, setPasting] = useState(false);
   const { given = [], earlier = [] } = test.source?.files ?? {};
@@ -39,7 +40,7 @@ export function TestBar({ test }: { readonly test: Test }) {
         <span className={styles.combine}>
           <Button
             title={earlier.map(({ name }) => name).join(', ')}
-            onClick={() => void testFiles([...earlier, ...given])}
+            onClick={() => void testFiles(workspace, [...earlier, ...given])}
           >
             {t('test.combine', { count: earlier.length })}
           </Button>
@@ -59,6 +60,7 @@ export function TestBar({ test }: { readonly test: Test }) {
 }
 
 function DeploymentMenu({ test, onPaste }: { readonly test: Test; readonly onPaste: () => void }) {
+  const workspace = useWorkspace();
   const t = useT();
   const { ofFiles } = useTestState();
   const whyNot = useRun((run) => run.isLive) ? t('live.noOpen') : null;
@@ -79,25 +81,34 @@ function DeploymentMenu({ test, onPaste }: { readonly test: Test; readonly onPas
           <DropItem
             key={name}
             isChosen={index === source.index}
-            onSelect={() => chooseDeployment(source.files, index)}
+            onSelect={() => chooseDeployment(workspace, source.files, index)}
           >
             {name}
           </DropItem>
         ))}
       {run && test.name !== '' && (
-        <DropItem onSelect={() => void openTestedRun(test, run)}>{t('test.openRun')}</DropItem>
+        <DropItem onSelect={() => void openTestedRun(workspace, test, run)}>
+          {t('test.openRun')}
+        </DropItem>
       )}
-      <DropItem onSelect={() => void testOpenRun()}>{t('test.testOpenRun')}</DropItem>
+      <DropItem onSelect={() => void testOpenRun(workspace)}>{t('test.testOpenRun')}</DropItem>
       {ofFiles && ofFiles !== test && (
-        <DropItem onSelect={() => showTest(ofFiles)}>{describeSubject(t, ofFiles)}</DropItem>
+        <DropItem onSelect={() => showTest(workspace, ofFiles)}>
+          {describeSubject(t, ofFiles)}
+        </DropItem>
       )}
       <DropRule />
-      <DropItem whyNot={whyNot} onSelect={() => chooseFiles('', (files) => void dropFiles(files))}>
+      <DropItem
+        whyNot={whyNot}
+        onSelect={() => chooseFiles('', (files) => void dropFiles(workspace, files))}
+      >
         {t('test.chooseFiles')}
       </DropItem>
       <DropItem
         whyNot={whyNot}
-        onSelect={() => chooseFolder((files) => void testProjects([sourceOfFiles(files)]))}
+        onSelect={() =>
+          chooseFolder((files) => void testProjects(workspace, [sourceOfFiles(files)]))
+        }
       >
         {t('test.chooseFolder')}
       </DropItem>
@@ -116,12 +127,13 @@ function PasteDialog({
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }) {
+  const workspace = useWorkspace();
   const t = useT();
   const [text, setText] = useState('');
   const onSubmit = (event: FormEvent): void => {
     event.preventDefault();
     if (text.trim() === '') return;
-    void dropText(text, t('app.pasted'));
+    void dropText(workspace, text, t('app.pasted'));
     setText('');
     onClose();
   };

@@ -5,7 +5,6 @@ import { useT } from '../../shared/language/useT.ts';
 import { hidesCause } from '../../../store/challenge/rules.ts';
 import { openDialog, setDialogLink, useLayout } from '../../../store/layout.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
-import { useRun } from '../../../store/run.ts';
 import { playTable } from '../../../store/test/table.ts';
 import { deploymentOf, useTestState, type Test } from '../../../store/test/test.ts';
 import {
@@ -29,6 +28,7 @@ import { RunFindings } from './RunFindings.tsx';
 import { costAt } from './tableRows.ts';
 import styles from './Test.module.css';
 import { TestBar } from './TestBar.tsx';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const close = (): void => openDialog(null);
 
@@ -39,12 +39,13 @@ export function TestPage() {
 }
 
 function OpenPage() {
+  const workspace = useWorkspace();
   const t = useT();
   const { test } = useTestState();
   const isHidden = useLesson(hidesCause);
   const isLive = useRun((run) => run.isLive);
   const shown = isHidden ? null : test;
-  useLayoutEffect(() => void prepareTest(), []);
+  useLayoutEffect(() => void prepareTest(workspace), [workspace]);
   return (
     <Sheet label={t('topbar.place_test')} className="" isLarge={useIsPresenting()} onClose={close}>
       {!isLive && <PausedRun />}
@@ -71,9 +72,11 @@ function PausedRun() {
 }
 
 function Results({ test }: { readonly test: Test }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { columns, failures, source } = test;
-  const { headline, basis } = describeTest(t, test);
+  const { headline, basis } = describeTest(session, t, test);
   const untabled = columns.length === 0 ? deploymentOf(test) : null;
   const top = useRef<HTMLHeadingElement>(null);
   // A finding further down can fill the second column.
@@ -81,10 +84,13 @@ function Results({ test }: { readonly test: Test }) {
     top.current?.scrollIntoView({ block: 'nearest' });
   }, [columns]);
   useEffect(() => playTable(test), [test, columns, failures]);
-  useEffect(() => checkResilience(test), [test]);
+  useEffect(() => checkResilience(workspace, test), [workspace, test]);
   // Opening the deployment takes a core, which the first result needs more.
   const hasResult = failures.length === 0 || costAt(test, failures[0]) !== null;
-  useEffect(() => void (hasResult && openDeployment(test)), [test, hasResult]);
+  useEffect(
+    () => void (hasResult && openDeployment(workspace, test)),
+    [workspace, test, hasResult],
+  );
   useEffect(() => source && refreshCheck(source.files), [source, t]);
   useEffect(() => {
     const link = linkOfTest(test);
@@ -101,7 +107,7 @@ function Results({ test }: { readonly test: Test }) {
       <p className={styles.basis}>{basis}</p>
       {untabled && (
         <p className={styles.openRun}>
-          <Button look="strong" onClick={() => void showDeployment(test, untabled)}>
+          <Button look="strong" onClick={() => void showDeployment(workspace, test, untabled)}>
             {t('test.openRun')}
           </Button>
         </p>

@@ -1,10 +1,10 @@
 import { useT } from '../../shared/language/useT.ts';
 import { openDialog } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
 import { findingsOf, useTestState } from '../../../store/test/test.ts';
 import { testOfVisit } from '../../../store/test/testRun.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { describeSubject } from './describeTest.ts';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './Test.module.css';
 
 /** In a run that Test has opened, names the deployment and leads back to its results. */

@@ -14,10 +14,12 @@ import { UpgradeWords } from '../../../../text/sentences/resilience/UpgradeWords
 import { requestUpgradeReport } from '../../../store/headline/requestUpgradeReport.ts';
 import { twinOf, type Test } from '../../../store/test/test.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { useWorkspace } from '../../../store/session/context.ts';
 import styles from './Test.module.css';
 
 /** Rehearses an upgrade to the server that the user chooses. */
 export function Upgrade({ test, run }: { readonly test: Test; readonly run: TestedRun }) {
+  const workspace = useWorkspace();
   const t = useT();
   const [chosen, setChosen] = useState<ServerName | null>(null);
   const [report, setReport] = useState<UpgradeReport | null>(null);
@@ -26,7 +28,7 @@ export function Upgrade({ test, run }: { readonly test: Test; readonly run: Test
   if (test.name !== '' && twinOf(test)?.isExact !== true) return <p>{t('test.upgradeInexact')}</p>;
   const choose = async (server: ServerName): Promise<void> => {
     setChosen(server);
-    if (!(await requestUpgradeReport(run, server, setReport))) setChosen(null);
+    if (!(await requestUpgradeReport(workspace, run, server, setReport))) setChosen(null);
   };
   return (
     <>

@@ -18,16 +18,20 @@ import {
   listNodes,
 } from '../../../../text/sentences/resilience/resilienceWords.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
-import { runStore } from '../../../store/run.ts';
 import { cellOf } from '../../../store/test/table.ts';
 import { checkOf, deploymentOf, findingsOf, twinOf, type Test } from '../../../store/test/test.ts';
 import { describeChangeVerdict } from './describeChangeVerdict.ts';
 import { describeHarm, formatOutage } from './describeFailure.ts';
 import { costAt, rankFailures } from './tableRows.ts';
+import type { RunSession } from '../../../store/session/session.ts';
 
 /** Names the nodes of the resilience check. The open run may have nodes that its setup lacks. */
-export function checkedNames({ checked, nodes }: Test): (node: number) => string {
-  return (node) => nameAt(checked?.setup.processes, node, nameAt(nodes, node, nameOf(node)));
+export function checkedNames(
+  session: RunSession,
+  { checked, nodes }: Test,
+): (node: number) => string {
+  return (node) =>
+    nameAt(checked?.setup.processes, node, nameAt(nodes, node, nameOf(session, node)));
 }
 
 export function describeSubject(t: T, test: Test, unnamed = t('test.openedRun')): string {
@@ -51,10 +55,14 @@ function describeNodes(t: T, setup: RunSetup, versions: readonly string[] = []):
   ].join(', ');
 }
 
-export function describeTest(t: T, test: Test): Record<'headline' | 'basis', string> {
+export function describeTest(
+  session: RunSession,
+  t: T,
+  test: Test,
+): Record<'headline' | 'basis', string> {
   const [column] = test.columns;
   const [first] = test.failures;
-  if (column === undefined || first === undefined) return describeWithoutTable(t, test);
+  if (column === undefined || first === undefined) return describeWithoutTable(session, t, test);
   const { setup, isBroken } = column.run;
   const { ratePerSecond: rate, readPercent } = setup.workload;
   const cell = cellOf(column, first);
@@ -130,9 +138,13 @@ function describeRemark(t: T, test: Test, killed: FailureCost): string {
   return hasRecovered && points > 0 ? t('test.singlePoints', { count: points }) : '';
 }
 
-function describeWithoutTable(t: T, test: Test): Record<'headline' | 'basis', string> {
+function describeWithoutTable(
+  session: RunSession,
+  t: T,
+  test: Test,
+): Record<'headline' | 'basis', string> {
   const { source, report, obstacle, columns } = test;
-  const run = runStore.getState();
+  const run = session.state;
   if (source?.files.check?.ok === false)
     return { headline: t('test.refused'), basis: source.files.check.error.text };
   const twin = twinOf(test);
@@ -150,5 +162,5 @@ function describeWithoutTable(t: T, test: Test): Record<'headline' | 'basis', st
   if (obstacle?.kind === 'notInService') return { headline: t('safety.idleLab'), basis };
   if (!report?.ok)
     return { headline: t(source || report ? 'test.notTested' : 'safety.trying'), basis };
-  return { headline: describeVerdict(report.value, checkedNames(test), t), basis };
+  return { headline: describeVerdict(report.value, checkedNames(session, test), t), basis };
 }

@@ -2,12 +2,12 @@ import { useT } from '../../shared/language/useT.ts';
 import { togglePlaying } from '../../../store/actions.ts';
 import { useConsole } from '../../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../../store/console/interruptConsole.ts';
-import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Kbd } from '../../../ui/Kbd.tsx';
 import { useLasts } from '../../../ui/useLasts.ts';
 import styles from './CommandUnderWay.module.css';
 import { isPast } from '../../../store/time/toNow.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Delay before showing the waiting notice, because most replies arrive before it could be read. */
 const NOTICE_DELAY_MS = 1_000;
@@ -23,6 +23,7 @@ const WORDS = {
  * replies, and BLPOP may block forever.
  */
 export function CommandUnderWay() {
+  const session = useSession();
   const t = useT();
   const underWay = useConsole((log) => log.underWay);
   const isPlaying = useRun((run) => run.transport.playing);
@@ -32,14 +33,14 @@ export function CommandUnderWay() {
     return (
       <output className={styles.note}>
         {t(underWay === 'program' ? 'console.stillWorking' : 'console.still')}
-        <Button onClick={togglePlaying}>{t('topbar.play')}</Button>
+        <Button onClick={() => togglePlaying(session)}>{t('topbar.play')}</Button>
       </output>
     );
   if (underWay === 'answer' && !isLate) return null;
   return (
     <output className={styles.note}>
       {t(WORDS[underWay])}
-      <Button onClick={interruptConsole}>
+      <Button onClick={() => interruptConsole(session)}>
         {t('console.interrupt')}
         <Kbd keys="Ctrl C" />
       </Button>

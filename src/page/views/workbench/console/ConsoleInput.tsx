@@ -8,23 +8,26 @@ import { PASTED_LINES_MAX, submitConsoleText } from '../../../store/console/subm
 import { LineInput } from '../input/LineInput.tsx';
 import { Unread } from '../input/Unread.tsx';
 import { CommandUnderWay } from './CommandUnderWay.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** The text box of Terminal 1 at the console's prompt. */
 export function ConsoleInput({ prompt }: { readonly prompt: string }) {
+  const session = useSession();
   const t = useT();
   const node = useConsole((log) => log.node);
   const history = useConsole((log) => log.history);
   const unread = useConsole((log) => log.unread);
 
   async function submit(text: string): Promise<string | null> {
-    const refusal = await submitConsoleText(text);
+    const refusal = await submitConsoleText(session, text);
     const max = refusal === 'tooManyLines' ? PASTED_LINES_MAX : COMMAND_BYTES_MAX;
     return refusal && t(`console.${refusal}`, { bytes: toBytes(text).length, max });
   }
 
   return (
     <LineInput
-      {...{ prompt, history, node, submit, onControl }}
+      {...{ prompt, history, node, submit, onControl: (key) => onControl(session, key) }}
       terminal={1}
       label={t('console.input', { endpoint: prompt.slice(0, -2) })}
       joinsLines
@@ -35,9 +38,9 @@ export function ConsoleInput({ prompt }: { readonly prompt: string }) {
   );
 }
 
-function onControl(key: TerminalKey): boolean {
-  if (key === 'interrupt') interruptConsole();
-  if (key === 'clear') clearConsole();
-  if (key === 'endOfFile') void submitConsoleText('exit');
+function onControl(session: RunSession, key: TerminalKey): boolean {
+  if (key === 'interrupt') interruptConsole(session);
+  if (key === 'clear') clearConsole(session);
+  if (key === 'endOfFile') void submitConsoleText(session, 'exit');
   return key !== 'suspend';
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../store/console/consoleLog.ts';
 import { promptOf } from '../../../store/console/promptOf.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun } from '../../../store/run.ts';
 import { offersShell } from '../../../store/terminal/offersShell.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
@@ -18,12 +18,14 @@ import { Log } from '../log/Log.tsx';
 import styles from '../Terminal.module.css';
 import { Terminal } from '../Terminal.tsx';
 import { ConsoleInput } from './ConsoleInput.tsx';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /**
  * Terminal 1 at the prompt of a redis-cli that is connected to a chosen node. Each command is recorded
  * as an input of the run.
  */
 export function ConsoleView({ extra }: { readonly extra?: ReactNode }) {
+  const session = useSession();
   const t = useT();
   const node = useConsole((log) => log.node);
   const isFollowing = useConsole((log) => log.isFollowing);
@@ -37,19 +39,23 @@ export function ConsoleView({ extra }: { readonly extra?: ReactNode }) {
         cards={cards}
         node={node}
         hasAddress
-        onChoose={setConsoleNode}
+        onChoose={(node) => setConsoleNode(session, node)}
       />
       <label className={styles.follow} title={t('console.follow')}>
         <input
           type="checkbox"
           aria-label={t('console.follow')}
           checked={isFollowing}
-          onChange={(event) => setFollowing(event.target.checked)}
+          onChange={(event) => setFollowing(session, event.target.checked)}
         />
         <code>-c</code>
         <span aria-hidden>{t('console.followShort')}</span>
       </label>
-      <IconButton label={t('console.clear')} icon={<Eraser size={16} />} onClick={clearConsole} />
+      <IconButton
+        label={t('console.clear')}
+        icon={<Eraser size={16} />}
+        onClick={() => clearConsole(session)}
+      />
       {extra}
     </>
   );
@@ -64,6 +70,8 @@ export function ConsoleView({ extra }: { readonly extra?: ReactNode }) {
 }
 
 function Welcome({ endpoint }: { readonly endpoint: string }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const isEmpty = useConsole(({ entries }) => entries.length === 0);
   const usual = useRun(isClusterRun) ? 'console.welcome' : 'console.welcomeAlone';
@@ -72,8 +80,10 @@ function Welcome({ endpoint }: { readonly endpoint: string }) {
   if (!isEmpty) return null;
   return (
     <>
-      <p>{t(allowedNow() === undefined ? usual : 'console.welcomeChallenge', { endpoint })}</p>
-      {offersShell() && <p>{t('console.exit')}</p>}
+      <p>
+        {t(allowedNow(workspace) === undefined ? usual : 'console.welcomeChallenge', { endpoint })}
+      </p>
+      {offersShell(session) && <p>{t('console.exit')}</p>}
       {logsIn && <p>{t('console.loggedIn')}</p>}
     </>
   );

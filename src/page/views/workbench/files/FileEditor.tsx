@@ -17,6 +17,7 @@ import { FileText } from './FileText.tsx';
 import { useStoredText } from './useStoredText.ts';
 import { useMachineName } from '../machines/useMachineName.ts';
 import type { FileLocation } from '../../../../model/protocol/terminal/TerminalView.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 interface FileEditorProps {
   readonly file: FileLocation;
@@ -25,6 +26,7 @@ interface FileEditorProps {
 
 /** Edits a text file of the simulated machine. Until the user changes the text, it follows the file. */
 export function FileEditor({ file, onClose }: FileEditorProps) {
+  const session = useSession();
   const t = useT();
   const [stored, setStored] = useStoredText(file);
   const draft = useStore(fileDraftStore, () => findDraft(file));
@@ -34,7 +36,7 @@ export function FileEditor({ file, onClose }: FileEditorProps) {
 
   async function save(): Promise<boolean> {
     if (stored === undefined) return false;
-    const failure = await saveFile(file, stored, setStored);
+    const failure = await saveFile(session, file, stored, setStored);
     setError(failure);
     setClosing(false);
     return failure === null;

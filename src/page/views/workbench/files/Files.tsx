@@ -24,18 +24,21 @@ import { FileEditor } from './FileEditor.tsx';
 import { addProjectArchive, addProjectFolder } from './projectActions.ts';
 import styles from './Files.module.css';
 import { resolvePath } from '../../../../simulator/shell/paths.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../store/session/context.ts';
 
 /** The list of the machine's files, or the editor for the chosen one. */
 export function Files() {
+  const session = useSession();
   const t = useT();
-  const machine = useTerminals(activeMachine);
+  const machine = useTerminals(() => activeMachine(session));
   const [file, setFile] = useState<FileLocation | null>(null);
   return (
     <section className={frame.terminal} aria-label={t('files.title')} data-terminal>
       {file === null ? (
         <FileList machine={machine} onOpen={(path) => setFile({ machine, path })} />
       ) : (
-        <FileEditor file={file} onClose={openWorkbench} />
+        <FileEditor file={file} onClose={() => openWorkbench(session)} />
       )}
     </section>
   );
@@ -48,6 +51,8 @@ function FileList({
   readonly machine: number;
   readonly onOpen: (path: string) => void;
 }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const listed = useRunQuery('terminal.files', { machine });
   const files = new Map(listed?.map((file) => [file.path, file]));
@@ -57,7 +62,7 @@ function FileList({
   const paths = [...new Set([...drafts, ...files.keys()])];
   const whyNot = (path: string): string | null =>
     files.get(path)?.isText === false ? t('files.notText') : null;
-  const newPath = toAbsolutePath(name.trim() || 'redis.conf');
+  const newPath = toAbsolutePath(session, name.trim() || 'redis.conf');
   return (
     <>
       <form
@@ -78,10 +83,10 @@ function FileList({
         <Button type="submit" whyNot={whyNot(newPath)}>
           {t('files.new')}
         </Button>
-        {acceptsProject() && (
+        {acceptsProject(session) && (
           <>
-            <Button onClick={() => addProjectFolder()}>{t('files.addFolder')}</Button>
-            <Button onClick={() => addProjectArchive()}>{t('files.addArchive')}</Button>
+            <Button onClick={() => addProjectFolder(workspace)}>{t('files.addFolder')}</Button>
+            <Button onClick={() => addProjectArchive(workspace)}>{t('files.addArchive')}</Button>
           </>
         )}
       </form>
@@ -101,7 +106,7 @@ function FileList({
 }
 
 /** Resolves a name in the active terminal's directory. */
-function toAbsolutePath(name: string): string {
-  const directory = findView(listTerminals()[0] ?? 1)?.directory ?? HOME_DIRECTORY;
+function toAbsolutePath(session: RunSession, name: string): string {
+  const directory = findView(session, listTerminals(session)[0] ?? 1)?.directory ?? HOME_DIRECTORY;
   return resolvePath(directory, name.replace(/^~(?=\/)/, HOME_DIRECTORY));
 }

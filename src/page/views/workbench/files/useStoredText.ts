@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { pollRun } from '../../../store/pollRun.ts';
 import { readFile } from '../../../store/terminal/fileDrafts.ts';
 import type { FileLocation } from '../../../../model/protocol/terminal/TerminalView.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 const PAUSE_MS = 500;
 
@@ -14,17 +15,19 @@ export function useStoredText({
   machine,
   path,
 }: FileLocation): readonly [string | null | undefined, (text: string | null) => void] {
+  const session = useSession();
   const [text, setText] = useState<string | null>();
   useEffect(
     () =>
       pollRun(
-        () => readFile({ machine, path }),
+        session,
+        () => readFile(session, { machine, path }),
         (found) => {
           setText(found);
           return PAUSE_MS;
         },
       ),
-    [machine, path],
+    [session, machine, path],
   );
   return [text, (found) => flushSync(() => setText(found))];
 }

@@ -6,7 +6,6 @@ import {
   hintFor,
   type ConsoleCompletion,
 } from '../../../store/console/completeCommand.ts';
-import { useRun } from '../../../store/run.ts';
 import { INPUT_ID, takeInputFocus } from '../../../store/terminal/inputFocus.ts';
 import { listTerminals, useTerminals } from '../../../store/terminal/terminals.ts';
 import { isPast } from '../../../store/time/toNow.ts';
@@ -16,6 +15,7 @@ import styles from './LineInput.module.css';
 import { finishWord, useLineEditor } from './useLineEditor.ts';
 import { useShellCompletion, type Completer } from './useShellCompletion.ts';
 import { useVocabulary } from './useVocabulary.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 interface LineInputProps {
   readonly terminal: number;
@@ -44,22 +44,19 @@ const unsent = new Map<number, string>();
 
 /** A terminal's text box. Enter sends its lines, and Shift+Enter adds one. */
 export function LineInput(props: LineInputProps) {
+  const session = useSession();
   const { terminal, prompt, history, node } = props;
   const t = useT();
   const [line, setLine] = useState(unsent.get(terminal) ?? '');
   useEffect(() => void unsent.set(terminal, line), [terminal, line]);
   const [refusal, setRefusal] = useState<string | null>(null);
-  const isActive = useTerminals(() => listTerminals()[0] === terminal);
+  const isActive = useTerminals(() => listTerminals(session)[0] === terminal);
   const isBack = useRun(isPast);
   const isNarrow = useIsNarrow();
   const vocabulary = useVocabulary(node, line !== '');
   const isCommand = node !== null && !line.includes('\n');
-  const editor = useLineEditor(
-    line,
-    setLine,
-    history,
-    isCommand ? completionsOf(line, vocabulary) : [],
-  );
+  const completions = isCommand ? completionsOf(line, vocabulary) : [];
+  const editor = useLineEditor(line, setLine, history, completions);
   const shell = useShellCompletion(line, setLine, props.complete);
 
   async function send(): Promise<void> {

@@ -4,9 +4,8 @@ import { isSentinel, isRemoved } from '../../../../model/protocol/deployment.ts'
 import { useAllows } from '../../../store/challenge/rules.ts';
 import type { Vocabulary } from '../../../store/console/completeCommand.ts';
 import { leadsToAllowed, offeredCommands } from '../../../store/console/offeredCommands.ts';
-import { askHost } from '../../../store/link/link.ts';
 import { serverOfNode } from '../../../store/nodeServers.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /**
  * Returns what the console completes on a node. Without a node, it asks the worker for nothing.
@@ -34,33 +33,35 @@ export function useVocabulary(node: number | null, isTyping: boolean): Vocabular
 }
 
 export function useCommands(node: number | null, isWatcher: boolean): readonly CommandHelp[] {
+  const session = useSession();
   const [commands, setCommands] = useState<readonly CommandHelp[]>([]);
-  const generation = useRun((run) => run.generation);
+
   const server = useRun((run) => (node === null ? undefined : serverOfNode(run, node)));
   useEffect(() => {
-    if (generation === 0 || server === undefined) return undefined;
+    if (server === undefined) return undefined;
     let isStale = false;
-    void askHost('console.commands', { server, isSentinel: isWatcher }).then((answer) => {
+    void session.ask('console.commands', { server, isSentinel: isWatcher }).then((answer) => {
       if (answer.ok && !isStale) setCommands(answer.value);
     });
     return () => {
       isStale = true;
     };
-  }, [generation, server, isWatcher]);
+  }, [session, server, isWatcher]);
   return commands;
 }
 
 function useDirectives(node: number | null, isTyping: boolean): readonly string[] {
+  const session = useSession();
   const [directives, setDirectives] = useState<readonly string[]>([]);
   useEffect(() => {
     if (node === null) return undefined;
     let isStale = false;
-    void askHost('inspect.node', { node, topic: 'config' }).then((answer) => {
+    void session.ask('inspect.node', { node, topic: 'config' }).then((answer) => {
       if (answer.ok && !isStale) setDirectives(answer.value.rows.map(([name]) => String(name)));
     });
     return () => {
       isStale = true;
     };
-  }, [node, isTyping]);
+  }, [session, node, isTyping]);
   return directives;
 }

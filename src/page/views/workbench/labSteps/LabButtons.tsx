@@ -4,8 +4,6 @@ import type { LessonState } from '../../../../content/lessons/LessonState.ts';
 import { recordLinesShown } from '../../../store/challenge/challengeRecords.ts';
 import { countUsed, restartChallenge, undoAction } from '../../../store/challenge/playChallenge.ts';
 import { layoutStore } from '../../../store/layout.ts';
-import { openNext, openPrevious } from '../../../store/lesson/playLesson.ts';
-import { useRun } from '../../../store/run.ts';
 import { requestInputFocus } from '../../../store/terminal/inputFocus.ts';
 import { typeInTerminal } from '../../../store/terminal/openWorkbench.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -16,6 +14,8 @@ import { useNextExercise } from '../../learn/handIn/useNextExercise.ts';
 import styles from './LabSteps.module.css';
 import type { Help } from './Obstacle.tsx';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
+import { openNext, openPrevious } from '../../../store/lesson/turnStep.ts';
 
 interface LabButtonsProps {
   readonly state: LessonState;
@@ -27,12 +27,18 @@ interface LabButtonsProps {
 }
 
 export function LabButtons(props: LabButtonsProps) {
+  const workspace = useWorkspace();
   const { state, reached } = props;
   const t = useT();
   const isFinished = reached === state.lesson.challenge?.goals.length;
-  const hasTyped = useRun(() => countUsed(state.lesson) > 0);
+  const hasTyped = useRun(() => countUsed(workspace, state.lesson) > 0);
   const [label, act] = useMainAction(props, isFinished);
-  useEffect(() => listenForClicker(act, hasTyped ? undoAction : () => openPrevious(state)));
+  useEffect(() =>
+    listenForClicker(
+      act,
+      hasTyped ? () => undoAction(workspace) : () => openPrevious(workspace, state),
+    ),
+  );
   return (
     <>
       {label !== null && (
@@ -44,7 +50,7 @@ export function LabButtons(props: LabButtonsProps) {
       {hasTyped && (
         <span className={styles.end}>
           {!isFinished && (
-            <Button look="quiet" onClick={() => void undoAction()}>
+            <Button look="quiet" onClick={() => void undoAction(workspace)}>
               {t('challenge.undo')}
             </Button>
           )}
@@ -60,11 +66,13 @@ function useMainAction(
   { state, reached, shown, help, onShow, onHelp }: LabButtonsProps,
   isFinished: boolean,
 ): readonly [label: string | null, act: () => void] {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const isNarrow = useIsNarrow();
   const next = useNextExercise(state);
   const lines = useRun(({ summary }) => summary?.progress?.obstacle?.lines ?? '');
-  if (isFinished) return [next?.label ?? null, () => void openNext(state)];
+  if (isFinished) return [next?.label ?? null, () => void openNext(workspace, state)];
   if (shown !== reached)
     return [t('labSteps.current', { number: reached + 1 }), () => onShow(reached)];
   const showHelp = (wanted: Help): void => {
@@ -76,7 +84,7 @@ function useMainAction(
   if (help === 'none') return [t('labSteps.why'), () => showHelp('reason')];
   if (lines === '') return [null, requestInputFocus];
   if (help === 'reason') return [t('labSteps.lines'), () => showHelp('lines')];
-  return [null, () => typeInTerminal(lines)];
+  return [null, () => typeInTerminal(session, lines)];
 }
 
 function listenForClicker(PageDown: () => unknown, PageUp: () => unknown): () => void {
@@ -88,6 +96,7 @@ function listenForClicker(PageDown: () => unknown, PageUp: () => unknown): () =>
 }
 
 function Restart() {
+  const workspace = useWorkspace();
   const t = useT();
   const [isAsking, setAsking] = useState(false);
   return (
@@ -102,7 +111,7 @@ function Restart() {
         intro={t('labSteps.restartWarning')}
         closeLabel={t('app.close')}
       >
-        <Button look="danger" onClick={() => void restartChallenge()}>
+        <Button look="danger" onClick={() => void restartChallenge(workspace)}>
           {t('challenge.restart')}
         </Button>
       </Modal>

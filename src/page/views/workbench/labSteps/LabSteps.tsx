@@ -1,18 +1,17 @@
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import type { LabChallenge } from '../../../../model/formats/lessons/Challenge.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { LessonState } from '../../../../content/lessons/LessonState.ts';
 import type { LocalizedText } from '../../../../model/protocol/LocalizedText.ts';
 import { labMarkStore } from '../../../store/lab/playLab.ts';
 import { useLesson } from '../../../store/lesson/lesson.ts';
-import { useRun } from '../../../store/run.ts';
 import { MarkLabel } from '../../learn/marks/MarkLabel.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { StepPanel } from '../steps/StepPanel.tsx';
 import { LabButtons } from './LabButtons.tsx';
 import styles from './LabSteps.module.css';
 import { Obstacle, type Help } from './Obstacle.tsx';
+import { useRun, useScopedStore } from '../../../store/session/context.ts';
 
 /** The steps of the open lab, above its terminals. */
 export function LabSteps() {
@@ -24,7 +23,7 @@ export function LabSteps() {
 function Steps({ state, lab }: { readonly state: LessonState; readonly lab: LabChallenge }) {
   const t = useT();
   const localize = useLocalized();
-  const mark = useStore(labMarkStore);
+  const mark = useScopedStore(labMarkStore);
   const reached = useRun(({ summary }) => summary?.progress?.reached ?? 0);
   // Each tick shows the next step, without help.
   const fresh = { reached, shown: reached, help: 'none' as Help };

@@ -2,10 +2,10 @@ import { useShallow } from 'zustand/react/shallow';
 import { bidiIsolate } from '../../../../model/base/bidiIsolate.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
 import { RunbookLink } from '../RunbookLink.tsx';
 import { listRisks } from './listRisks.ts';
 import { StepLines } from '../steps/StepLines.tsx';
+import { useRun } from '../../../store/session/context.ts';
 import styles from './LabSteps.module.css';
 
 /** How much a stuck learner has asked for. */

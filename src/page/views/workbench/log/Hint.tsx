@@ -7,7 +7,6 @@ import { giveTogether } from '../../../store/actions.ts';
 import { submitConsoleText } from '../../../store/console/submitConsoleText.ts';
 import type { CloneTarget } from '../../../files/project/importProject.ts';
 import { setDrawingPartition, showCentreTab } from '../../../store/layout.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
 import { openLab } from '../../../store/openLab.ts';
 import { openTerminal, typeText } from '../../../store/terminal/terminalActions.ts';
@@ -18,6 +17,8 @@ import styles from './Log.module.css';
 import { showMachine } from '../../../store/terminal/machineActions.ts';
 import type { StringKey } from '../../../../text/i18n/translate.ts';
 import { brokenRule, offers, useAllows } from '../../../store/challenge/rules.ts';
+import type { RunSession, Workspace } from '../../../store/session/session.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 interface HintProps {
   readonly hint: TerminalHint;
@@ -46,14 +47,18 @@ const FIX_LABELS: Partial<Record<TerminalHint['code'], StringKey>> = {
 const EXIT = /^exit\n/;
 
 export function Hint(props: HintProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const [wasClicked, setWasClicked] = useState(false);
   // Undo removes the fix from the run, and the hint then offers it again.
-  const lastType = useRun(() => inputsOfBranch().at(-1)?.input.type);
+  const lastType = useRun(() => session.inputs.at(-1)?.input.type);
   const hasNodes = useRun(({ summary }) => (summary?.nodes.length ?? 0) > 1);
   const canPartition = offers(useAllows(), 'link.cut') && hasNodes;
   const isApplied = wasClicked && props.isLatest && lastType === props.hint.inputs?.at(-1)?.type;
-  const action = isApplied ? findRepetition(t, props) : findAction(t, props, canPartition);
+  const action = isApplied
+    ? findRepetition(session, t, props)
+    : findAction(workspace, t, props, canPartition);
   const text = joinSentences([describeHint(t, props.hint), isApplied ? t('hints.applied') : '']);
   const run = (): void => {
     setWasClicked(props.hint.inputs !== undefined);
@@ -76,13 +81,14 @@ export function Hint(props: HintProps) {
 }
 
 function CloneButtons(target: CloneTarget) {
+  const workspace = useWorkspace();
   const t = useT();
   return (
     <>
-      <button type="button" onClick={() => addProjectFolder(target)}>
+      <button type="button" onClick={() => addProjectFolder(workspace, target)}>
         {t('files.addFolder')}
       </button>{' '}
-      <button type="button" onClick={() => addProjectArchive(target)}>
+      <button type="button" onClick={() => addProjectArchive(workspace, target)}>
         {t('files.addArchive')}
       </button>
     </>
@@ -90,50 +96,60 @@ function CloneButtons(target: CloneTarget) {
 }
 
 /** Offers the line that has failed. A server's line is left out, because that server is running. */
-function findRepetition(t: T, { terminal, reader, lastLine }: HintProps): Action | null {
+function findRepetition(
+  session: RunSession,
+  t: T,
+  { terminal, reader, lastLine }: HintProps,
+): Action | null {
   const { prompt = '', text = '' } = lastLine ?? {};
   const fits = prompt === '' ? reader === 'redis' : reader === 'shell' && prompt !== '> ';
   if (!fits || text === '' || /-(?:server|sentinel)\b/.test(text)) return null;
   return {
     label: t('hints.runAgain', { text: redactTyped(text) }),
-    run: () => typeText(terminal, text),
+    run: () => typeText(session, terminal, text),
   };
 }
 
-function drawPartition(): void {
-  showCentreTab('overview');
+function drawPartition(session: RunSession): void {
+  showCentreTab(session, 'overview');
   setDrawingPartition(true);
 }
 
-function findAction(t: T, props: HintProps, canPartition: boolean): Action | null {
+function findAction(
+  workspace: Workspace,
+  t: T,
+  props: HintProps,
+  canPartition: boolean,
+): Action | null {
+  const { session } = workspace;
   const { code, line, inputs } = props.hint;
   const { hint, terminal, reader, isLatest } = props;
   if (hint.code === 'machineAdded')
     return {
       label: t('hints.showMachine'),
-      run: () => showMachine(hint.machine),
+      run: () => showMachine(session, hint.machine),
       movesFocus: true,
     };
   if (hint.code === 'skipped' && hint.work === 'firewall' && canPartition)
-    return { label: t('faults.wall'), run: drawPartition, movesFocus: true };
-  if (code === 'needsLab') return { label: t('hints.openLab'), run: openLab };
+    return { label: t('faults.wall'), run: () => drawPartition(session), movesFocus: true };
+  if (code === 'needsLab') return { label: t('hints.openLab'), run: () => openLab(workspace) };
   if (code === 'foreground' || (hint.code === 'snapshotIgnored' && hint.isForeground))
-    return { label: t('hints.openTerminal'), run: openTerminal, movesFocus: true };
+    return { label: t('hints.openTerminal'), run: () => openTerminal(session), movesFocus: true };
   if (code === 'containers')
-    return { label: t('hints.openInTest'), run: () => openFilesInTest(terminal) };
-  if (inputs !== undefined && brokenRule(inputs) !== null) return null;
+    return { label: t('hints.openInTest'), run: () => openFilesInTest(workspace, terminal) };
+  if (inputs !== undefined && brokenRule(workspace, inputs) !== null) return null;
   // An older hint would overwrite later changes to a file, or refer to a machine's earlier state.
   if (inputs !== undefined && (isLatest || inputs.every(({ type }) => type === 'node.restart')))
     return {
       label: t(FIX_LABELS[code] ?? 'hints.apply'),
-      run: () => giveTogether(inputs),
+      run: () => giveTogether(session, inputs),
     };
   if (line === undefined) return null;
   if (hint.code === 'wrongPrompt') {
     const isForShell = hint.problem === 'shell' || hint.problem === 'machine';
     if (!isLatest || reader !== (isForShell ? 'shell' : 'redis')) return null;
     const label = t('hints.runAndPaste', { text: line.split('\n', 1).join() });
-    return { label, run: () => typeText(terminal, line) };
+    return { label, run: () => typeText(session, terminal, line) };
   }
   if (code === 'snapshotIgnored' && reader !== 'shell') return null;
   // A line is offered only to the program that it was written for. In the shell, `exit` closes the terminal.
@@ -141,11 +157,12 @@ function findAction(t: T, props: HintProps, canPartition: boolean): Action | nul
   const fits = EXIT.test(line) ? isAtRedis : reader === 'shell' || (isLatest && reader === 'redis');
   if (!fits) return null;
   if (code === 'rootPrompt' && line.includes('\n'))
-    return { label: t('hints.runWithoutPrompts'), run: () => typeText(terminal, line) };
+    return { label: t('hints.runWithoutPrompts'), run: () => typeText(session, terminal, line) };
   return {
     label: t(EXIT.test(line) ? 'hints.exitAndRun' : 'hints.run', {
       text: redactTyped(line.replace(EXIT, '')),
     }),
-    run: () => (reader === 'console' ? submitConsoleText(line) : typeText(terminal, line)),
+    run: () =>
+      reader === 'console' ? submitConsoleText(session, line) : typeText(session, terminal, line),
   };
 }

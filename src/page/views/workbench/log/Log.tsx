@@ -10,6 +10,8 @@ import styles from './Log.module.css';
 import { NodeAddresses, useNodeAddresses } from './mentions.ts';
 import { Output, OutputBlock } from './Output.tsx';
 import { useFollowedEnd } from './useFollowedEnd.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useBound, useSession } from '../../../store/session/context.ts';
 
 interface LogProps {
   readonly terminal: number;
@@ -25,13 +27,16 @@ interface LogProps {
  * also shows the console's commands. Only what programs print has the attribute `data-output`.
  */
 export function Log({ terminal, label, consolePrompt, children }: LogProps) {
+  const session = useSession();
   const t = useT();
-  const view = useSyncExternalStore(subscribeByFrame, () => findView(terminal));
+  const view = useSyncExternalStore(useBound(subscribeByFrame, session), () =>
+    findView(session, terminal),
+  );
   const entries =
-    useSyncExternalStore(subscribeByFrame, () =>
-      terminal === 1 ? consoleStore.getState().entries : null,
+    useSyncExternalStore(useBound(subscribeByFrame, session), () =>
+      terminal === 1 ? consoleStore.get(session).entries : null,
     ) ?? [];
-  const rows = groupOutput(listRows(view, listConsoleRows(t, entries, offersShell())));
+  const rows = groupOutput(listRows(view, listConsoleRows(t, entries, offersShell(session))));
   const lastCommand = rows.findLastIndex((row) => row.kind === 'typed' && row.text !== '');
   const lastRow = rows[lastCommand];
   const scrolling = useFollowedEnd(rows.findLast((row) => row.kind === 'typed')?.key);
@@ -99,7 +104,7 @@ const REST_FACTOR = 3;
 const REST_MS_MAX = 400;
 
 /** Output arrives as many messages, which need at most one render in each frame. */
-function subscribeByFrame(listener: () => void): () => void {
+function subscribeByFrame(session: RunSession, listener: () => void): () => void {
   let frame = 0;
   let restsUntilMs = 0;
   const render = (): void => {
@@ -114,7 +119,10 @@ function subscribeByFrame(listener: () => void): () => void {
     });
   };
   const request = (): void => void (frame ||= requestAnimationFrame(render));
-  const stops = [consoleStore.subscribe(request), terminalStore.subscribe(request)];
+  const stops = [
+    consoleStore.subscribe(session, request),
+    terminalStore.subscribe(session, request),
+  ];
   return () => {
     cancelAnimationFrame(frame);
     stops.forEach((stop) => stop());

@@ -5,6 +5,7 @@ import { toPlainText } from './listRows.ts';
 import styles from './Log.module.css';
 import type { OutputRow } from './LogRow.ts';
 import { NodeAddresses, splitAtMentions, type TextPart } from './mentions.ts';
+import { useSession } from '../../../store/session/context.ts';
 
 /** INFO replication and CLUSTER INFO are shorter than this, and are never folded. */
 const UNFOLDED_LINES_MAX = 24;
@@ -71,6 +72,7 @@ export const Output = memo(function Output({ text, tone }: OutputProps) {
 });
 
 function Line({ parts }: { readonly parts: readonly TextPart[] }) {
+  const session = useSession();
   const isMarked = useSelection(({ group }) => parts.some(({ node = -1 }) => group.includes(node)));
   return (
     <span data-marked={isMarked || undefined}>
@@ -82,9 +84,9 @@ function Line({ parts }: { readonly parts: readonly TextPart[] }) {
             key={at}
             role="presentation"
             data-mention={node}
-            onPointerEnter={() => hoverNode(node)}
-            onPointerLeave={() => hoverNode(null)}
-            onClick={() => selectNode(node)}
+            onPointerEnter={() => hoverNode(session, node)}
+            onPointerLeave={() => hoverNode(session, null)}
+            onClick={() => selectNode(session, node)}
           >
             {text}
           </span>

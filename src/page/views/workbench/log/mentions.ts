@@ -1,7 +1,7 @@
 /** Finds the nodes that a program's output names by address or by node ID. */
 import { createContext, useMemo } from 'react';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** Maps `ip:port` and node IDs to nodes. */
 export type Addresses = ReadonlyMap<string, number>;

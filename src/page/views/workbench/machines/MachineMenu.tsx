@@ -1,18 +1,19 @@
 import { useT } from '../../shared/language/useT.ts';
 import { listLabMachines, machineAround } from '../../../store/lab/labMachines.ts';
 import { MACHINES_MAX } from '../../../../model/protocol/terminal/terminalLimits.ts';
-import { useRun } from '../../../store/run.ts';
 import { runFault } from '../../../store/runFault.ts';
 import { INPUT_ID } from '../../../store/terminal/inputFocus.ts';
 import { addMachine, changeMachine, showMachine } from '../../../store/terminal/machineActions.ts';
 import { activeMachine, useTerminals } from '../../../store/terminal/terminals.ts';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Names the active terminal's machine or container, and leads to the machines. Only a lab has it. */
 export function MachineMenu() {
+  const session = useSession();
   const t = useT();
-  const active = useTerminals(activeMachine);
+  const active = useTerminals(() => activeMachine(session));
   const name = useRun(({ summary }) => summary?.lab?.machines[active]?.name);
   if (name === undefined) return null;
   return (
@@ -29,6 +30,7 @@ export function MachineMenu() {
 }
 
 function MachineItems({ active }: { readonly active: number }) {
+  const session = useSession();
   const t = useT();
   const summary = useRun((run) => run.summary);
   const machines = listLabMachines(summary);
@@ -50,7 +52,7 @@ function MachineItems({ active }: { readonly active: number }) {
           note={one.addresses[0] ?? '127.0.0.1'}
           {...(one.state !== 'up' && { description: t(`workbench.state_${one.state}`) })}
           leadsTo={INPUT_ID}
-          onSelect={() => showMachine(one.number)}
+          onSelect={() => showMachine(session, one.number)}
         >
           {one.name}
         </DropItem>
@@ -59,13 +61,13 @@ function MachineItems({ active }: { readonly active: number }) {
       {machines.length < MACHINES_MAX && (
         <DropItem
           leadsTo={INPUT_ID}
-          onSelect={() => void addMachine(summary?.lab?.machines.length ?? 0)}
+          onSelect={() => void addMachine(session, summary?.lab?.machines.length ?? 0)}
         >
           {t('workbench.addMachine')}
         </DropItem>
       )}
       {canIsolate && (
-        <DropItem leadsTo={INPUT_ID} onSelect={() => void runFault('isolate', nodes)}>
+        <DropItem leadsTo={INPUT_ID} onSelect={() => void runFault(session, 'isolate', nodes)}>
           {t('workbench.isolate', { name })}
         </DropItem>
       )}
@@ -73,7 +75,7 @@ function MachineItems({ active }: { readonly active: number }) {
         <DropItem
           key={action}
           leadsTo={INPUT_ID}
-          onSelect={() => void changeMachine({ type: 'machine.power', machine, action })}
+          onSelect={() => void changeMachine(session, { type: 'machine.power', machine, action })}
         >
           {t(`workbench.power_${action}`, { name })}
         </DropItem>

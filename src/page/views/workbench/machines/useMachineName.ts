@@ -1,5 +1,5 @@
 import { listLabMachines } from '../../../store/lab/labMachines.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/session/context.ts';
 
 /** The name of a container or of a machine. It is empty for a run's only machine. */
 export function useMachineName(machine: number): string {

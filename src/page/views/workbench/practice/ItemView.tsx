@@ -4,7 +4,6 @@ import { ENDED } from '../../../../model/protocol/Frame.ts';
 import { giveInput, requestOrNotify } from '../../../store/actions.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
 import { showWorkbench } from '../../../store/layout.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { rememberShellLine, typeText } from '../../../store/terminal/terminalActions.ts';
 import { activateTerminal } from '../../../store/terminal/terminals.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -12,8 +11,11 @@ import { StepLines } from '../steps/StepLines.tsx';
 import styles from './Practice.module.css';
 import { Prose } from './Prose.tsx';
 import { ReplyFields } from './ReplyFields.tsx';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 export function ItemView({ item }: { readonly item: PracticeItem }) {
+  const session = useSession();
   if (item.kind === 'controls')
     return (
       <div className={styles.controls}>
@@ -27,7 +29,7 @@ export function ItemView({ item }: { readonly item: PracticeItem }) {
     <div>
       <StepLines
         text={[item.text, ...item.expected].join('\n# ')}
-        onRun={() => typeLine(item.text)}
+        onRun={() => typeLine(session, item.text)}
       />
       <ReplyFields check={item} />
     </div>
@@ -35,17 +37,18 @@ export function ItemView({ item }: { readonly item: PracticeItem }) {
 }
 
 function ControlButton({ control: { verb, name, detail, input } }: { readonly control: Control }) {
+  const session = useSession();
   const t = useT();
   const isStopped = ENDED.includes(useFactsOf('node' in input ? input.node : null)?.state);
   // The picture shows the effect of every other button.
   const wasEdited = useRun(
     ({ transport }) =>
       verb === 'configure' &&
-      inputsOfBranch().some((one) => one.input.type === input.type && one.atUs <= transport.nowUs),
+      session.inputs.some((one) => one.input.type === input.type && one.atUs <= transport.nowUs),
   );
   const press = async (): Promise<void> => {
-    if (input.type === 'terminal.type') return typeLine(input.text);
-    if (await giveInput(input)) await requestOrNotify('transport.play', null);
+    if (input.type === 'terminal.type') return typeLine(session, input.text);
+    if (await giveInput(session, input)) await requestOrNotify(session, 'transport.play', null);
   };
   // A restart would kill a running server.
   const whyNot =
@@ -62,9 +65,9 @@ function ControlButton({ control: { verb, name, detail, input } }: { readonly co
 }
 
 /** Only Terminal 1 has the runbook's variables, so a line waits there while another one runs. */
-function typeLine(text: string): void {
-  showWorkbench('terminal');
-  activateTerminal(1);
-  rememberShellLine(text);
-  void typeText(1, text);
+function typeLine(session: RunSession, text: string): void {
+  showWorkbench(session, 'terminal');
+  activateTerminal(session, 1);
+  rememberShellLine(session, text);
+  void typeText(session, 1, text);
 }

@@ -12,20 +12,23 @@ import { writeVariables } from '../../../../content/lessons/runbooks/writeVariab
 import type { PracticeName } from '../../../../model/protocol/practices.ts';
 import { serverOfRun } from '../../../store/chosenServer.ts';
 import { recallText, remember } from '../../../store/remembered.ts';
-import { inputsOfBranch, useRun, type RunState } from '../../../store/run.ts';
+import type { RunState } from '../../../store/run.ts';
 import { suggestedUpgrade } from '../../../store/upgradeOptions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useLanguage } from '../../shared/labels/useLocalized.ts';
 import { StepPanel } from '../steps/StepPanel.tsx';
 import { ItemView } from './ItemView.tsx';
 import { runbookPages } from './runbookPages.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useRun, useSession } from '../../../store/session/context.ts';
 
 /** Shows a runbook one step at a time. The steps keep the numbers that they have in the guide. */
 export function PracticeSteps({ name }: { readonly name: PracticeName }) {
+  const session = useSession();
   const t = useT();
   const language = useLanguage();
   const setup = useRun((run) => run.setup);
-  const typed = useRun(typedSoFar);
+  const typed = useRun((run) => typedSoFar(session, run));
   const [shown, show] = useShownStep();
   const steps = useMemo(() => {
     if (setup === null) return [];
@@ -93,8 +96,8 @@ function paragraph(text: string): RunbookBlock {
   return { kind: 'text', text, expected: [] };
 }
 
-function typedSoFar({ transport }: RunState): string {
-  return inputsOfBranch()
+function typedSoFar(session: RunSession, { transport }: RunState): string {
+  return session.inputs
     .flatMap(({ atUs, input }) =>
       input.type === 'terminal.type' && atUs <= transport.nowUs ? input.text : [],
     )

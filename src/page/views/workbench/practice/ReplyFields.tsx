@@ -2,13 +2,16 @@ import { useState } from 'react';
 import { useT } from '../../shared/language/useT.ts';
 import type { RunbookBlock } from '../../../../content/lessons/runbooks/parseRunbookPage.ts';
 import { countEntries, findView, useTerminals } from '../../../store/terminal/terminals.ts';
+import type { RunSession } from '../../../store/session/session.ts';
+import { useSession } from '../../../store/session/context.ts';
 import styles from './Practice.module.css';
 
 /** Quotes the fields that a check asks about, because a reply to INFO is taller than the terminal. */
 export function ReplyFields({ check }: { readonly check: RunbookBlock }) {
+  const session = useSession();
   const t = useT();
-  const [firstEntry] = useState(() => countEntries(1));
-  const fields = useTerminals(() => findFields(check, firstEntry));
+  const [firstEntry] = useState(() => countEntries(session, 1));
+  const fields = useTerminals(() => findFields(session, check, firstEntry));
   if (fields === '') return null;
   return (
     <p className={styles.reply}>
@@ -17,8 +20,12 @@ export function ReplyFields({ check }: { readonly check: RunbookBlock }) {
   );
 }
 
-function findFields({ text, expected }: RunbookBlock, firstEntry: number): string {
-  const view = findView(1);
+function findFields(
+  session: RunSession,
+  { text, expected }: RunbookBlock,
+  firstEntry: number,
+): string {
+  const view = findView(session, 1);
   const entries = view?.entries.slice(Math.max(0, firstEntry - view.firstEntry)) ?? [];
   const typed = entries.findLastIndex((one) => one.kind === 'typed' && one.text.trim() === text);
   const reply = entries[typed + 1];

@@ -4,7 +4,6 @@ import { useT } from '../../shared/language/useT.ts';
 import { editorHeadlineStore } from '../../../store/application/editorHeadline.ts';
 import { useViolation } from '../../../store/application/violations.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { useRun } from '../../../store/run.ts';
 import { RequestTable } from '../../shared/requests/RequestTable.tsx';
 import { BreakResult } from './breaking/Breaking.tsx';
 import { breakingStore } from './breaking/tryToBreak.ts';
@@ -16,14 +15,21 @@ import { ProgramNotes } from './ProgramNotes.tsx';
 import { programViewStore } from './programView.ts';
 import { Reference } from './Reference.tsx';
 import { RunButtons } from './RunButtons.tsx';
+import {
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../../store/session/context.ts';
 
 /** The Application part of the workbench. It shows results only beside the text that produced them. */
 export function Program() {
+  const session = useSession();
   const t = useT();
   const draft = chosenDraft(useStore(draftStore));
-  const { cover } = useStore(programViewStore);
+  const { cover } = useScopedStore(programViewStore);
   const [problem, setProblem] = useState<EditorProblem | null>(null);
-  const workload = useRun(presentWorkload);
+  const workload = useRun(() => presentWorkload(session));
   useEffect(() => {
     if (workload !== null) followWorkload(workload);
   }, [workload]);
@@ -54,12 +60,13 @@ export function Program() {
 }
 
 function useEditorHeadline(isRunning: boolean): void {
-  const isSearching = useStore(breakingStore, ({ pool }) => pool !== null);
+  const workspace = useWorkspace();
+  const isSearching = useScopedStore(breakingStore, ({ pool }) => pool !== null);
   useEffect(() => {
     if (isSearching || !isRunning)
-      editorHeadlineStore.setState(isSearching ? 'searching' : 'changed');
-    return () => editorHeadlineStore.setState(null);
-  }, [isRunning, isSearching]);
+      editorHeadlineStore.set(workspace, isSearching ? 'searching' : 'changed');
+    return () => editorHeadlineStore.set(workspace, null);
+  }, [workspace, isRunning, isSearching]);
 }
 
 function useMarkedLine(): { readonly line: number | null; readonly lineNote: string } {

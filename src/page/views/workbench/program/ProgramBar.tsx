@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { useT } from '../../shared/language/useT.ts';
 import { APPLICATION_EXAMPLES } from '../../../../model/formats/applications/examples.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { useRun } from '../../../store/run.ts';
 import { isEdited, type Draft } from '../../../store/work/Draft.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropHead, DropItem, DropRule } from '../../../ui/DropMenu.tsx';
@@ -21,13 +20,20 @@ import {
 } from './drafts.ts';
 import styles from './Program.module.css';
 import { programViewStore } from './programView.ts';
+import {
+  useRun,
+  useScopedStore,
+  useSession,
+  useWorkspace,
+} from '../../../store/session/context.ts';
 
 const COVERS = ['latest', 'reference'] as const;
 
 /** The application's part of the workbench's bar. */
 export function ProgramBar() {
+  const workspace = useWorkspace();
   const t = useT();
-  const { cover } = useStore(programViewStore);
+  const { cover } = useScopedStore(programViewStore);
   return (
     <div className={styles.bar} data-own-row>
       <ProgramMenu draft={chosenDraft(useStore(draftStore))} />
@@ -36,7 +42,7 @@ export function ProgramBar() {
           key={one}
           look="quiet"
           aria-pressed={one === cover}
-          onClick={() => programViewStore.setState({ cover: one === cover ? null : one })}
+          onClick={() => programViewStore.set(workspace, { cover: one === cover ? null : one })}
         >
           {t(`program.${one}`)}
         </Button>
@@ -47,10 +53,12 @@ export function ProgramBar() {
 
 /** Lists the chosen example's versions, and then all programs. */
 function ProgramMenu({ draft }: { readonly draft: Draft }) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const localize = useLocalized();
   const stored = useStore(draftStore, (state) => state.stored);
-  const running = useRun(() => presentWorkload()?.application?.source);
+  const running = useRun(() => presentWorkload(session)?.application?.source);
   const [discarded, setDiscarded] = useState<Draft | null>(null);
   const edited = new Set(stored.filter(isEdited).map(({ id }) => id));
   const examples = APPLICATION_EXAMPLES.map(({ title, versions }) => ({
@@ -87,7 +95,7 @@ function ProgramMenu({ draft }: { readonly draft: Draft }) {
     <ChoiceMenu
       label={t('program.menu', { name: fullName })}
       trigger={fullName}
-      onOpenChange={() => programViewStore.setState({ cover: null })}
+      onOpenChange={() => programViewStore.set(workspace, { cover: null })}
     >
       {example && <DropHead>{t('program.version')}</DropHead>}
       {example?.versions.map(({ id, label }) => toItem({ name: localize(label), ids: [id] }))}

@@ -8,7 +8,6 @@ import {
 } from '../../../../text/sentences/application/applicationWords.ts';
 import { useWithdrawn } from '../../../store/application/useWithdrawn.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { useRun } from '../../../store/run.ts';
 import { isEdited, type Draft } from '../../../store/work/Draft.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { breakingStore } from './breaking/tryToBreak.ts';
@@ -16,6 +15,7 @@ import { draftStore, findVersion } from './drafts.ts';
 import type { EditorProblem } from './editor/createEditor.ts';
 import styles from './Program.module.css';
 import { deploymentFor } from './runDraft.ts';
+import { useRun, useScopedStore, useSession } from '../../../store/session/context.ts';
 
 interface ProgramNotesProps {
   readonly draft: Draft;
@@ -25,11 +25,12 @@ interface ProgramNotesProps {
 
 /** The editor's first problem, an unedited example's caveat, and the run's state. A search replaces that state. */
 export function ProgramNotes({ draft, isRunning, problem }: ProgramNotesProps) {
+  const session = useSession();
   const t = useT();
   const localize = useLocalized();
   const wanted = useStore(draftStore);
-  const hasSearch = useStore(breakingStore, ({ pool, search }) => (pool ?? search) !== null);
-  const { application, instances = 1 } = useRun(presentWorkload) ?? {};
+  const hasSearch = useScopedStore(breakingStore, ({ pool, search }) => (pool ?? search) !== null);
+  const { application, instances = 1 } = useRun(() => presentWorkload(session)) ?? {};
   const deployment = useRun(({ setup }) => deploymentFor(draft.id, setup));
   const isBroken = useRun(({ summary }) => isRunning && summary?.application?.verdict === 'broken');
   const isApplied =

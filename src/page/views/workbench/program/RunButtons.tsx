@@ -7,7 +7,6 @@ import { APPLICATION_LIMITS } from '../../../../model/protocol/Application.ts';
 import { INSTANCES_MAX } from '../../../../model/protocol/limits.ts';
 import { finishAndCheck } from '../../../store/application/finishAndCheck.ts';
 import { useBehaviour } from '../../../store/behaviourOf.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropItem } from '../../../ui/DropMenu.tsx';
 import { describeInputError } from '../../shared/labels/describeInputError.ts';
@@ -17,6 +16,7 @@ import { ChoiceMenu } from './ChoiceMenu.tsx';
 import { draftStore } from './drafts.ts';
 import styles from './Program.module.css';
 import { runDraft } from './runDraft.ts';
+import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
 const LOADS = {
   ratePerSecond: [1, 2, 5, 10, 20, 50, 100, 200, 500, APPLICATION_LIMITS.ratePerSecond],
@@ -29,10 +29,12 @@ interface RunButtonsProps {
 }
 
 export function RunButtons({ source, isRunning }: RunButtonsProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   const { canVarySetup } = useBehaviour();
   const hasFaults = useRun(() => {
-    const first = findFirstAction(inputsOfBranch());
+    const first = findFirstAction(session.inputs);
     return canVarySetup && first !== undefined && first.input.type !== 'application.finish';
   });
   const [error, setError] = useState<InputError['refusal'] | null>(null);
@@ -53,14 +55,18 @@ export function RunButtons({ source, isRunning }: RunButtonsProps) {
   return (
     <>
       <div className={styles.row}>
-        {canVarySetup && <BreakButton start={() => report(tryToBreak())} />}
+        {canVarySetup && <BreakButton start={() => report(tryToBreak(workspace))} />}
         {hasFaults ? (
           <ChoiceMenu look="plain" trigger={t('program.run')}>
-            <DropItem onSelect={() => report(runDraft(true))}>{t('program.runAgain')}</DropItem>
-            <DropItem onSelect={() => report(runDraft(false))}>{t('program.runWithout')}</DropItem>
+            <DropItem onSelect={() => report(runDraft(workspace, true))}>
+              {t('program.runAgain')}
+            </DropItem>
+            <DropItem onSelect={() => report(runDraft(workspace, false))}>
+              {t('program.runWithout')}
+            </DropItem>
           </ChoiceMenu>
         ) : (
-          <Button onClick={() => report(runDraft(false))}>{t('program.run')}</Button>
+          <Button onClick={() => report(runDraft(workspace, false))}>{t('program.run')}</Button>
         )}
         <FinishButton isRunning={isRunning} />
         <div className={styles.load}>
@@ -80,6 +86,7 @@ export function RunButtons({ source, isRunning }: RunButtonsProps) {
 }
 
 function FinishButton({ isRunning }: Pick<RunButtonsProps, 'isRunning'>) {
+  const session = useSession();
   const t = useT();
   const [isBusy, setBusy] = useState(false);
   const phase = useRun(({ summary }) => summary?.application?.phase);
@@ -87,7 +94,7 @@ function FinishButton({ isRunning }: Pick<RunButtonsProps, 'isRunning'>) {
   const finish = (): void => {
     if (!canFinish || isBusy) return;
     setBusy(true);
-    void finishAndCheck().finally(() => setBusy(false));
+    void finishAndCheck(session).finally(() => setBusy(false));
   };
   return (
     <Button

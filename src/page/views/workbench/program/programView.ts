@@ -1,8 +1,8 @@
-import { createStore } from 'zustand/vanilla';
+import { createWorkspaceStore } from '../../../store/session/scoped.ts';
 
 interface ProgramView {
   /** The page that covers the editor. */
   readonly cover: 'reference' | 'latest' | null;
 }
 
-export const programViewStore = createStore<ProgramView>(() => ({ cover: null }));
+export const programViewStore = createWorkspaceStore<ProgramView>(() => ({ cover: null }));

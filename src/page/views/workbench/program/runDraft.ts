@@ -10,9 +10,8 @@ import type { RunSetup } from '../../../../model/protocol/RunSetup.ts';
 import { openRun, setWorkload } from '../../../store/actions.ts';
 import { allowProgram } from '../../../store/application/blockedPrograms.ts';
 import { behaviourOf } from '../../../store/behaviourOf.ts';
-import { askHost } from '../../../store/link/link.ts';
-import { inputsOfBranch, runStore } from '../../../store/run.ts';
 import { chosenDraft, draftStore, findVersion } from './drafts.ts';
+import type { RunSession, Workspace } from '../../../store/session/session.ts';
 
 /** A repeated run opens this long before its first fault. */
 const LEAD_US = 2_000_000;
@@ -33,14 +32,17 @@ export function deploymentFor(id: string, setup: RunSetup | null): string {
  *
  * @throws InputError if a fault does not apply to the program's deployment
  */
-export async function prepareDraftRun(keepsFaults: boolean): Promise<PairedRun | null> {
-  const { setup } = runStore.getState();
+export async function prepareDraftRun(
+  session: RunSession,
+  keepsFaults: boolean,
+): Promise<PairedRun | null> {
+  const { setup } = session.state;
   if (setup === null) return null;
   const state = draftStore.getState();
   const { ratePerSecond, instances } = state;
   const { id, source } = chosenDraft(state);
-  const open = { setup, inputs: inputsOfBranch() };
-  const run = keepsFaults ? open : withoutActions(open, await askBuiltSetup(open));
+  const open = { setup, inputs: session.inputs };
+  const run = keepsFaults ? open : withoutActions(open, await askBuiltSetup(session, open));
   allowProgram(source);
   return withProgram(run, {
     application: { source, ratePerSecond },
@@ -49,21 +51,21 @@ export async function prepareDraftRun(keepsFaults: boolean): Promise<PairedRun |
   });
 }
 
-async function askBuiltSetup({ inputs }: PairedRun): Promise<RunSetup | null> {
+async function askBuiltSetup(session: RunSession, { inputs }: PairedRun): Promise<RunSetup | null> {
   if (!inputs.some(({ input }) => input.type === 'operation.start')) return null;
-  const answer = await askHost('inspect.builtSetup', null);
+  const answer = await session.ask('inspect.builtSetup', null);
   return answer.ok ? answer.value : null;
 }
 
 /** @throws InputError as `prepareDraftRun` does */
-export async function runDraft(keepsFaults: boolean): Promise<void> {
-  const run = await prepareDraftRun(keepsFaults);
+export async function runDraft(workspace: Workspace, keepsFaults: boolean): Promise<void> {
+  const run = await prepareDraftRun(workspace.session, keepsFaults);
   if (run === null) return;
   // A new run would lack the servers that the user has started.
   if (!behaviourOf(run.setup).canVarySetup) {
-    await setWorkload(run.setup.workload);
+    await setWorkload(workspace.session, run.setup.workload);
     return;
   }
   const first = findFirstAction(run.inputs);
-  await openRun(run.setup, run.inputs, first ? Math.max(0, first.atUs - LEAD_US) : null);
+  await openRun(workspace, run.setup, run.inputs, first ? Math.max(0, first.atUs - LEAD_US) : null);
 }

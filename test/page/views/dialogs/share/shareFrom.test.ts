@@ -1,8 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ToHost } from '../../../../../src/model/protocol/messages.ts';
 import type { TraceEvent } from '../../../../../src/model/protocol/Trace.ts';
-import { connectHost } from '../../../../../src/page/store/link/link.ts';
-import { runStore } from '../../../../../src/page/store/run.ts';
 import type { WorkerPort } from '../../../../../src/page/store/link/WorkerLink.ts';
 import {
   firstFaultUs,
@@ -10,6 +8,8 @@ import {
   shareFrom,
   pauseForSharing,
 } from '../../../../../src/page/views/dialogs/share/shareFrom.ts';
+import { replaceWorkspace, workspace } from '../../../../support/workspace.ts';
+import { connectHost } from '../../../../../src/page/store/session/connectHost.ts';
 
 const event = (kind: TraceEvent['kind'], atUs: number): TraceEvent => ({
   seq: atUs,
@@ -49,14 +49,14 @@ class PausedHost implements WorkerPort {
 test('changing the start while a link is being built gives the link for the latest choice', async () => {
   vi.stubGlobal('location', { href: 'http://localhost/' });
   const host = new PausedHost();
-  void connectHost(host);
+  void connectHost(workspace, host);
 
-  const nowUs = await pauseForSharing();
+  const nowUs = await pauseForSharing(workspace.session);
   const wanted = () => true;
   const made = await Promise.all([
-    shareFrom('beginning', nowUs, null, wanted),
-    shareFrom('beginning', nowUs, null, () => false),
-    shareFrom('now', nowUs, null, wanted),
+    shareFrom(workspace.session, 'beginning', nowUs, null, wanted),
+    shareFrom(workspace.session, 'beginning', nowUs, null, () => false),
+    shareFrom(workspace.session, 'now', nowUs, null, wanted),
   ]);
 
   expect(made.map((shared) => shared && [shared.start, shared.link])).toEqual([
@@ -65,25 +65,25 @@ test('changing the start while a link is being built gives the link for the late
     ['now', 'http://localhost/#at9000000'],
   ]);
   expect(host.atUs).toBe(9_000_000);
-  resumeAfterSharing();
+  resumeAfterSharing(workspace.session);
 });
 
 test('a run that was playing goes on when the last dialog closes, however quickly', async () => {
   const host = new PausedHost();
-  void connectHost(host);
-  const { transport } = runStore.getState();
+  void connectHost(workspace, host);
+  const { transport } = workspace.session.state;
   const setPlaying = (playing: boolean) =>
-    runStore.setState({ generation: 7, transport: { ...transport, playing } });
-  onTestFinished(() => runStore.setState(runStore.getInitialState(), true));
+    workspace.session.setState({ visitId: '7', transport: { ...transport, playing } });
+  onTestFinished(replaceWorkspace);
 
   setPlaying(true);
-  void pauseForSharing();
-  resumeAfterSharing();
+  void pauseForSharing(workspace.session);
+  resumeAfterSharing(workspace.session);
   setPlaying(false);
-  await pauseForSharing();
+  await pauseForSharing(workspace.session);
   expect(host.asked).not.toContain('transport.play');
-  resumeAfterSharing();
+  resumeAfterSharing(workspace.session);
   // A share request that was cancelled waits for its turn in the queue and then does nothing.
-  await shareFrom('now', 0, null, () => false);
+  await shareFrom(workspace.session, 'now', 0, null, () => false);
   expect(host.asked.filter((name) => name === 'transport.play')).toHaveLength(1);
 });

@@ -7,6 +7,7 @@ import type { RunFacts } from '../../../../../src/model/protocol/claims/RunFacts
 import { describeMissed } from '../../../../../src/page/views/learn/challenge/missed/describeMissed.ts';
 import { challengeNamed, playActions } from '../../../../support/playChallenge.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 const RUNS = {
   failover: ['stop-the-cluster', ['0 delay replication to A/1 by 1 s', '2 kill A']],
@@ -26,7 +27,9 @@ beforeAll(async () => {
 });
 
 const explain = (claim: Claim, run: keyof typeof RUNS, language = 'en'): string =>
-  describeMissed(translatorFor(language), claim, facts[run]).join(' ').replaceAll(/\s/g, ' ');
+  describeMissed(workspace.session, translatorFor(language), claim, facts[run])
+    .join(' ')
+    .replaceAll(/\s/g, ' ');
 
 const WON: Claim = { event: 'failover.won' };
 const NO_LOSS: Claim = { metric: 'lostWrites', atMost: 0 };

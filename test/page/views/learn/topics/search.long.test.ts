@@ -14,9 +14,10 @@ import {
 } from '../../../../../src/page/views/learn/topics/findable.ts';
 import { formatWhen } from '../../../../../src/page/views/dialogs/savedRuns/formatWhen.ts';
 import { SearchIndex } from '../../../../../src/text/search/SearchIndex.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 addStrings('en', english);
-const RUNS = builtInRuns();
+const RUNS = builtInRuns(workspace);
 const LESSONS = COURSES.flatMap((course) => course.lessons.map((lesson) => ({ lesson, course })));
 
 const RUN_INDEX = new SearchIndex(RUNS, findableRun);

@@ -1,23 +1,27 @@
 import { expect, test } from 'vitest';
-import { FrameBuffer } from '../../../../../src/page/store/link/FrameBuffer.ts';
 import { CardsSampler } from '../../../../../src/page/views/picture/cards/CardsSampler.ts';
-import { momentOf } from '../../../../support/cardsOf.ts';
 import { ObservedRun } from '../../../../support/observedRun.ts';
+import { Workspace } from '../../../../../src/page/store/session/session.ts';
+import { applyTrace } from '../../../../../src/page/store/trace.ts';
+import { momentOf } from '../../../../support/cardsOf.ts';
 
 function samplerOf(run: ObservedRun, speed = 1) {
-  const playback = { isPlaying: true, speed, slowSegment: null };
-  const sampler = new CardsSampler({
-    frames: new FrameBuffer(() => {}),
-    isInteractive: true,
-    read: () => momentOf(run),
-    playback: () => playback,
-    subscribe: () => () => {},
-  });
+  const { session } = new Workspace();
+  session.setState({ transport: { ...session.state.transport, playing: true, speed } });
+  const showRun = (): void => {
+    const { setup, summary, frame } = momentOf(run);
+    session.setState({ setup, summary });
+    session.frames.receive(frame.buffer);
+    applyTrace(session, run.sink.events, false, 0);
+  };
+  showRun();
+  const sampler = new CardsSampler(session);
   let nowMs = performance.now();
   /** Plays with ten summaries a second, and counts the changes of the model. */
   const play = (summaries: number): number =>
     Array.from({ length: summaries }, () => {
       run.to(run.world.nowUs / 1_000 + 100);
+      showRun();
       return sampler.sample((nowMs += 101));
     }).filter(Boolean).length;
   return { sampler, play };

@@ -9,6 +9,7 @@ import { openPage } from '../../../../../tools/screen/openPage.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 import { cardNamed, fitIn, textOf } from '../../../../support/cardsOf.ts';
 import { runOf } from '../../../../support/pairs/pairBench.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 beforeAll(startWords);
 
@@ -20,7 +21,7 @@ function cutRun(faults: readonly string[], settings = '', plane?: 'bus' | 'data'
   const run = new RecordedRun(setup);
   for (const { atUs, input } of inputs)
     run.runTo(atUs).give(input.type === 'link.cut' && plane ? { ...input, plane } : input);
-  const model = readCards(openPage(run.runTo(1_100_000)));
+  const model = readCards(openPage(workspace.session, run.runTo(1_100_000)));
   const reasonsAgainst = (shown: CardsModel): readonly string[] =>
     judgeCuts(shown, run.now).flatMap(({ why }) => why ?? []);
   return { model, reasonsAgainst };

@@ -1,7 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { connectHost, disconnectHost } from '../../../../../src/page/store/link/link.ts';
 import type { WorkerPort } from '../../../../../src/page/store/link/WorkerLink.ts';
-import { runStore } from '../../../../../src/page/store/run.ts';
 import { selectGroup, selectNode } from '../../../../../src/page/store/selection.ts';
 import {
   followShard,
@@ -12,6 +10,8 @@ import { marks } from '../../../../../src/simulator/engine/observers/marks/marks
 import { nodeData } from '../../../../../src/simulator/engine/observers/nodeData.ts';
 import { momentOf } from '../../../../support/cardsOf.ts';
 import { ObservedRun } from '../../../../support/observedRun.ts';
+import { replaceWorkspace, workspace } from '../../../../support/workspace.ts';
+import { connectHost } from '../../../../../src/page/store/session/connectHost.ts';
 
 test('the picture turns to a shard that fails, but not in the middle of another failover', () => {
   const run = new ObservedRun({ topology: { masters: 5 } }).to(5_000);
@@ -36,16 +36,16 @@ test('the picture turns to the shard of a typed write', () => {
 
 test('the picture stops following a node that is removed', () => {
   const postMessage = vi.fn<WorkerPort['postMessage']>();
-  void connectHost({ postMessage, onmessage: null, onerror: null });
-  onTestFinished(disconnectHost);
+  void connectHost(workspace, { postMessage, onmessage: null, onerror: null });
+  onTestFinished(replaceWorkspace);
   const { summary } = new ObservedRun().to(100);
-  runStore.setState({ summary });
-  selectNode(2);
-  onTestFinished(followShard());
+  workspace.session.setState({ summary });
+  selectNode(workspace.session, 2);
+  onTestFinished(followShard(workspace.session));
   expect(postMessage.mock.lastCall?.[0]).toMatchObject({ payload: { writesOf: 2 } });
 
   const nodes = summary.nodes.with(2, { ...summary.nodes[2]!, membership: 'removed' });
-  runStore.setState({ summary: { ...summary, nodes } });
+  workspace.session.setState({ summary: { ...summary, nodes } });
 
   expect(postMessage.mock.lastCall?.[0]).toMatchObject({ payload: { writesOf: 0 } });
 });
@@ -54,19 +54,19 @@ const largeRun = () => new ObservedRun({ topology: { masters: 31 }, workload: { 
 
 test('a large cluster follows up to four selected shards, and otherwise the one in trouble', () => {
   const postMessage = vi.fn<WorkerPort['postMessage']>();
-  void connectHost({ postMessage, onmessage: null, onerror: null });
-  onTestFinished(disconnectHost);
+  void connectHost(workspace, { postMessage, onmessage: null, onerror: null });
+  onTestFinished(replaceWorkspace);
   const request = () => postMessage.mock.lastCall?.[0];
   const run = largeRun().to(3_000);
-  runStore.setState({ summary: run.summary });
-  onTestFinished(followShard());
+  workspace.session.setState({ summary: run.summary });
+  onTestFinished(followShard(workspace.session));
 
   // Node 32 is the replica of node 1.
-  selectGroup([1, 32, 2, 3, 4, 5]);
-  runStore.setState({ summary: run.kill(9).to(3_100).summary });
+  selectGroup(workspace.session, [1, 32, 2, 3, 4, 5]);
+  workspace.session.setState({ summary: run.kill(9).to(3_100).summary });
   expect(request()).toMatchObject({ payload: { writesOf: 1, alsoWritesOf: [2, 3, 4] } });
 
-  selectNode(null);
+  selectNode(workspace.session, null);
   expect(request()).toMatchObject({ payload: { writesOf: 9 } });
   expect(request()).not.toHaveProperty('payload.alsoWritesOf');
 });

@@ -5,6 +5,7 @@ import { judgeCards } from '../../../../../tools/screen/cards/judgeCards.ts';
 import { openPage } from '../../../../../tools/screen/openPage.ts';
 import { play } from '../../../../analysis/runs/lab/play.ts';
 import { server, type Step } from '../../../../analysis/runs/lab/walks.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 const NETWORKS = 'docker network create front; docker network create back';
 const run = (name: string, options = ''): string =>
@@ -12,7 +13,7 @@ const run = (name: string, options = ''): string =>
 
 function pictureAfter(steps: readonly Step[]) {
   const lab = play([...steps, 8]);
-  const model = readCards(openPage(lab, 0));
+  const model = readCards(openPage(workspace.session, lab, 0));
   expect(model.cards.length).toBeGreaterThan(1);
   expect(judgeCards(model, lab).filter(({ why }) => why !== null)).toEqual([]);
   return model;

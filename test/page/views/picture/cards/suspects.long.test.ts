@@ -1,6 +1,5 @@
 /** While several nodes are suspected, the picture and the headline follow one of them. */
 import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, expect, test } from 'vitest';
 import { gossipView } from '../../../../../src/simulator/engine/index.ts';
 import type { RunAtMoment } from '../../../../../src/page/views/picture/cards/CardsMoment.ts';
@@ -14,6 +13,7 @@ import { startWords } from '../../../../../tools/screen/startWords.ts';
 import { momentOf, saidBy, scriptedRun } from '../../../../support/cardsOf.ts';
 import { meshOf } from '../../../../support/meshOf.ts';
 import type { ObservedRun } from '../../../../support/observedRun.ts';
+import { renderView } from '../../../../support/renderView.ts';
 
 beforeAll(startWords);
 
@@ -110,7 +110,7 @@ test('a meter on a narrow card keeps its names if only one of them is long', () 
     boxes,
     says,
   } as const;
-  const html = renderToStaticMarkup(createElement(Meter, { meter, width: 12.3, isOnCard: true }));
+  const html = renderView(createElement(Meter, { meter, width: 12.3, isOnCard: true }));
 
   expect([...html.matchAll(/>([^<]*)<\/b>/g)].map(([, name]) => name)).toEqual(boxes);
 });

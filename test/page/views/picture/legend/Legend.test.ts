@@ -1,14 +1,14 @@
 import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, expect, test } from 'vitest';
 import { english } from '../../../../../src/page/views/picture/legend/english.ts';
 import { LegendList } from '../../../../../src/page/views/picture/legend/Legend.tsx';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
+import { renderView } from '../../../../support/renderView.ts';
 
 beforeAll(startWords);
 
 function listRows(): readonly string[] {
-  return renderToStaticMarkup(createElement(LegendList)).match(/<li>.*?<\/li>/gs) ?? [];
+  return renderView(createElement(LegendList)).match(/<li>.*?<\/li>/gs) ?? [];
 }
 
 test('each explanation has one row', () => {

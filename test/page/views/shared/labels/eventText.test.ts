@@ -10,6 +10,7 @@ import { fakeRun, NODES, recordedFailover } from '../../../../support/traceFixtu
 import { translatorFor } from '../../../../../src/text/i18n/translate.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 import { limitError } from '../../../../../src/model/base/simulationLimit.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 const names = fakeRun(3, 1).nodes.map((node) => node.name);
 const nameOf = (node: number): string => names[node] ?? '–';
@@ -18,7 +19,7 @@ const letterOf = (shard: number): string => 'ABC'[shard] ?? '–';
 beforeAll(startWords);
 
 function sentenceOf(event: TraceEvent, language = 'en'): string {
-  return eventText(event, nameOf, letterOf, translatorFor(language));
+  return eventText(workspace.session, event, nameOf, letterOf, translatorFor(language));
 }
 
 function event(kind: TraceKind, node: number, facts: TraceEvent['facts'] = {}): TraceEvent {
@@ -35,7 +36,9 @@ describe('events in words', () => {
       'a rolling upgrade to Valkey 9.1 begins',
       'A is restarted as Valkey 9.1 without its data files and with a repaired configuration',
     ]);
-    expect(faultLabel(upgrade, nameOf, translatorFor('en'))).toBe('upgrade to Valkey 9.1');
+    expect(faultLabel(workspace.session, upgrade, nameOf, translatorFor('en'))).toBe(
+      'upgrade to Valkey 9.1',
+    );
   });
 
   test('a crash names the command, if there was one', () => {
@@ -78,9 +81,9 @@ describe('events in words', () => {
     const cut = event('fault.cut', -1, { fault: 1, from: '2,3,4,5', to: '0,1' });
     const half = event('fault.cut', -1, { fault: 1, from: '0,1,2,3', to: '4,5,6,7' });
 
-    expect(faultLabel(event('fault.kill', NODES.B), nameOf, t)).toBe('kill B');
-    expect(faultLabel(cut, nameOf, t)).toBe('isolate A, A/1');
-    expect(faultLabel(half, nameOf, t)).toBe('isolate');
+    expect(faultLabel(workspace.session, event('fault.kill', NODES.B), nameOf, t)).toBe('kill B');
+    expect(faultLabel(workspace.session, cut, nameOf, t)).toBe('isolate A, A/1');
+    expect(faultLabel(workspace.session, half, nameOf, t)).toBe('isolate');
   });
 
   test.each(['en', 'zh-CN'])(
@@ -148,14 +151,14 @@ describe('events in words', () => {
       'the disk of B becomes slow (+0.250 s for each fsync)',
     );
     expect(sentenceOf(back)).toBe('the clock of B jumps by −1 h 0 min');
-    expect(faultLabel(back, nameOf, translatorFor('en'))).toBe('clock B');
+    expect(faultLabel(workspace.session, back, nameOf, translatorFor('en'))).toBe('clock B');
   });
 
   test('name every side of a cut', () => {
     const cut = event('fault.cut', -1, { fault: 1, from: '0,1', to: '2', ways: 'both' });
 
     expect(sentenceOf(cut)).toBe('the network is partitioned between A, A/1 and B');
-    expect(faultLabel(cut, nameOf, translatorFor('en'))).toBe('isolate B');
+    expect(faultLabel(workspace.session, cut, nameOf, translatorFor('en'))).toBe('isolate B');
   });
 
   test('distinguish slots taken from another node from slots first learned', () => {
@@ -181,6 +184,7 @@ test.each([
 ] as const)('%s %o names its shard only in a sharded deployment', (kind, facts, words) => {
   const textIn = (run: Parameters<typeof shardNamer>[0], language = 'en'): string =>
     eventText(
+      workspace.session,
       event(kind, -1, { ...facts, shard: 0 }),
       nameOf,
       shardNamer(run),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { Belief, NodeField, ProcessState } from '../../../../../src/model/protocol/Frame.ts';
 import { drawMatrix } from '../../../../../src/page/views/tabs/gossip/drawMatrix.ts';
 import { DrawingLog } from '../../../../support/DrawingLog.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 const NAMES = ['A', 'B'];
 
@@ -20,7 +21,7 @@ function drawWith(state: number): DrawingLog {
   };
   const log = new DrawingLog(300, 300);
   const labelOf = (at: number): string => NAMES[at] ?? '';
-  drawMatrix(log.surface, {
+  drawMatrix(workspace.session, log.surface, {
     table,
     t: (key) => key.replace('gossip.', ''),
     labelOf,

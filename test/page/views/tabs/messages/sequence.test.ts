@@ -8,6 +8,7 @@ import { mermaidOf } from '../../../../../src/page/views/tabs/messages/mermaid.t
 import { listPeriods } from '../../../../../src/page/views/tabs/messages/periods.ts';
 import { buildSequence } from '../../../../../src/page/views/tabs/messages/Sequence.ts';
 import { capturedRun, S } from '../../../../support/capturedRun.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 const t = ((key: string) => key) as T;
 
@@ -71,7 +72,7 @@ test('busy periods share one scale, and a quiet period is folded', () => {
 test('a name cannot add markup or statements to the Mermaid text', () => {
   const { capture, summary } = capturedRun({}, ['4 kill A'], [4, 9]);
   const cards = summary.nodes.map((card) => ({ ...card, name: '<b>;\n%%{x}`#' }));
-  const sequence = buildSequence(capture, cards, MESSAGE_GROUPS, t);
+  const sequence = buildSequence(workspace.session, capture, cards, MESSAGE_GROUPS, t);
   const text = mermaidOf(sequence, t);
   expect(text.replaceAll(/#\d+;/g, '')).not.toMatch(/[<;%{`#]/);
   expect(text.trim().split('\n')).toHaveLength(

@@ -7,6 +7,7 @@ import { RecordedRun } from '../../../../../tools/screen/evidence/RecordedRun.ts
 import { openPage } from '../../../../../tools/screen/openPage.ts';
 import { judgeSentinels } from '../../../../../tools/screen/tabs/judgeSentinels.ts';
 import { runOf } from '../../../../support/pairs/pairBench.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 function play(faults: string[], seed?: number) {
   const { setup, inputs } = runOf(faults, 'mode sentinel; rate 20', seed);
@@ -16,7 +17,7 @@ function play(faults: string[], seed?: number) {
 }
 
 function look(run: RecordedRun) {
-  const { summary } = openPage(run, 0);
+  const { summary } = openPage(workspace.session, run, 0);
   expect(judgeSentinels(summary, run).filter(({ why }) => why !== null)).toEqual([]);
   const monitored = readMonitored(summary, 'mymaster');
   return { ...monitored, states: readSteps(monitored).map(({ state }) => state) };

@@ -12,6 +12,7 @@ import {
   slotTableStore,
   unpinTable,
 } from '../../../../../src/page/views/tabs/slots/slotTable.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 let timeMs = 0;
 
@@ -20,29 +21,31 @@ function show(owner: (slot: number) => number, seenBy = -1): void {
   const frame = frameViews(new ArrayBuffer(frameByteLength(shape)), shape);
   frame.header[FrameHeader.slotsSeenBy] = seenBy;
   frame.slots.set(Array.from({ length: SLOT_COUNT }, (_, slot) => owner(slot)));
-  sampleSlots(frame, (timeMs += 1_000));
+  sampleSlots(workspace.session, frame, (timeMs += 1_000));
 }
 
-afterEach(forgetTables);
+afterEach(() => forgetTables(workspace.session));
 
 describe('the slot table of the panel', () => {
   test('changes only when the owners do', () => {
     show((slot) => (slot < 100 ? 0 : 1));
-    const first = slotTableStore.getState();
+    const first = slotTableStore.get(workspace.session);
     show((slot) => (slot < 100 ? 0 : 1));
 
-    expect(slotTableStore.getState()).toBe(first);
+    expect(slotTableStore.get(workspace.session)).toBe(first);
     expect(first.now?.byOwner.map((one) => one.count)).toEqual([100, SLOT_COUNT - 100]);
   });
 
   test('lights what differs from the view it is compared with', () => {
     show((slot) => (slot < 100 ? 0 : 1));
-    pinTable(5_000);
+    pinTable(workspace.session, 5_000);
     show((slot) => (slot < 90 ? 0 : 1), 1);
 
-    expect(slotTableStore.getState().differences).toEqual([{ from: 90, to: 99, owner: 1 }]);
-    expect(slotTableStore.getState().pinned?.atUs).toBe(5_000);
-    unpinTable();
-    expect(slotTableStore.getState().differences).toEqual([]);
+    expect(slotTableStore.get(workspace.session).differences).toEqual([
+      { from: 90, to: 99, owner: 1 },
+    ]);
+    expect(slotTableStore.get(workspace.session).pinned?.atUs).toBe(5_000);
+    unpinTable(workspace.session);
+    expect(slotTableStore.get(workspace.session).differences).toEqual([]);
   });
 });

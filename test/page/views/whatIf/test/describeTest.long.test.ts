@@ -11,6 +11,7 @@ import { translatorFor } from '../../../../../src/text/i18n/translate.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 import { runOf } from '../../../../support/pairs/pairBench.ts';
 import { fillTable } from '../../../../support/fillTable.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 await startWords();
 const t = translatorFor('en');
@@ -23,7 +24,7 @@ function testOf(settings: string, ids: readonly CommonFailure['id'][]): Test {
 /** Fills the missing cells with one seed each, and returns the headline. */
 async function headlineOf(tested: Test): Promise<string> {
   await fillTable(tested);
-  return describeTest(t, tested).headline;
+  return describeTest(workspace.session, t, tested).headline;
 }
 
 test('the loss of all data leads the headline and the table, and its fix gets a verdict', async () => {
@@ -44,7 +45,7 @@ test('the loss of all data leads the headline and the table, and its fix gets a 
     t('test.onlyHarm', { count: 2 }),
   );
 
-  await trySetting(tested, 'appendonly yes');
+  await trySetting(workspace, tested, 'appendonly yes');
   expect(await headlineOf(tested)).toMatch(
     /^The change helps with 1 failure, and makes none worse\. With the change, if A is killed and stays down, writes fail/,
   );
@@ -58,7 +59,7 @@ test.each([
   ['WAIT 1 100', /^The change reduces a harm in 1 failure, but adds one in \d/],
 ])('%s is not called helpful in a partition', async (setting, headline) => {
   const tested = testOf('', ['partition']);
-  await trySetting(tested, setting);
+  await trySetting(workspace, tested, setting);
 
   expect(await headlineOf(tested)).toMatch(headline);
 });

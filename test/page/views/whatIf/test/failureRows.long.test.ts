@@ -20,6 +20,7 @@ import { translatorFor } from '../../../../../src/text/i18n/translate.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 import { checkText } from '../../../../support/checkGiven.ts';
 import { fillTable } from '../../../../support/fillTable.ts';
+import { workspace } from '../../../../support/workspace.ts';
 
 await startWords();
 const t = translatorFor('en');
@@ -49,7 +50,7 @@ async function headlineOf(tested: Test, fixedId?: string): Promise<string> {
   const finding = findingsOf(tested)?.find(({ id }) => fixedId && id.startsWith(fixedId));
   if (fixedId) tryFix(tested, 'fix', must(finding, 'the finding exists'));
   await fillTable(tested);
-  return describeTest(t, tested).headline;
+  return describeTest(workspace.session, t, tested).headline;
 }
 
 function rowsOf(tested: Test): readonly string[] {

@@ -20,27 +20,29 @@ import { eventText } from '../../../shared/labels/eventText.ts';
 import { shardNamer } from '../../../shared/labels/shardNamer.ts';
 import { formatMetric } from '../../../shared/labels/useLocalized.ts';
 import { listCountedHazards } from '../../../../../analysis/runs/claims/countedHazards.ts';
+import type { RunSession } from '../../../../store/session/session.ts';
 
 /** @param wanted the value that the goal needs the condition to have */
 export function describeMissed(
+  session: RunSession,
   t: T,
   claim: Claim,
   facts: RunFacts,
   wanted = true,
 ): readonly string[] {
   if (isTrue(claim, facts) === wanted) return [];
-  if ('not' in claim) return describeMissed(t, claim.not, facts, !wanted);
+  if ('not' in claim) return describeMissed(session, t, claim.not, facts, !wanted);
   if ('holds' in claim)
-    return describeMissed(t, claim.holds, factsSince(claim.sinceS, facts), wanted);
+    return describeMissed(session, t, claim.holds, factsSince(claim.sinceS, facts), wanted);
   if ('metric' in claim) return describeMetric(t, claim, facts, wanted);
-  if ('event' in claim) return [describeEvent(t, claim, facts, wanted)];
+  if ('event' in claim) return [describeEvent(session, t, claim, facts, wanted)];
   if ('reply' in claim) {
     const form = hasBounds(claim) ? 'Number' : claim.reply === '*' ? 'Any' : 'Node';
     const params = { node: claim.reply, text: claim.like };
     return [t(`missed.${wanted ? 'noReply' : 'reply'}${form}`, params)];
   }
   const parts = 'all' in claim ? claim.all : 'any' in claim ? claim.any : [];
-  return [...new Set(parts.flatMap((one) => describeMissed(t, one, facts, wanted)))];
+  return [...new Set(parts.flatMap((one) => describeMissed(session, t, one, facts, wanted)))];
 }
 
 function describeMetric(
@@ -136,13 +138,19 @@ function describeHazards(t: T, summary: RunSummary): readonly string[] {
   );
 }
 
-function describeEvent(t: T, claim: EventClaim, facts: RunFacts, wanted: boolean): string {
+function describeEvent(
+  session: RunSession,
+  t: T,
+  claim: EventClaim,
+  facts: RunFacts,
+  wanted: boolean,
+): string {
   const { events, summary } = facts;
   const matches = events.filter((event) => countMatches(event, claim, facts) > 0);
   const last = matches.at(-1);
   if (!wanted && last !== undefined) {
     const nameOf = (node: number): string => summary.nodes[node]?.name ?? '?';
-    const event = capitalized(eventText(last, nameOf, shardNamer(summary), t));
+    const event = capitalized(eventText(session, last, nameOf, shardNamer(summary), t));
     return t('missed.happened', { event, time: formatDuration(last.atUs) });
   }
   const count = matches.reduce((sum, event) => sum + countMatches(event, claim, facts), 0);

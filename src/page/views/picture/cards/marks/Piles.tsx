@@ -20,6 +20,8 @@ import type { PileModel } from './MarkModels.ts';
 import styles from './Marks.module.css';
 import type { PlacedPile } from './placePiles.ts';
 import { Squares } from './Squares.tsx';
+import { perRun } from '../../../../store/session/scoped.ts';
+import { useSession } from '../../../../store/session/context.ts';
 
 const LABEL = { height: 1.6, padding: 0.9, distance: 0.6, widthMin: 5 };
 const STEPS: Readonly<Record<string, number>> = {
@@ -37,6 +39,7 @@ interface PilesProps {
 
 /** The piles with their captions. */
 export function Piles({ piles, names, isInteractive }: PilesProps) {
+  const session = useSession();
   const { t } = useFit();
   return piles.map(({ pile, scale, squares, caption }) => {
     const { node, kind, contents } = pile;
@@ -48,10 +51,10 @@ export function Piles({ piles, names, isInteractive }: PilesProps) {
         key={`${kind} ${node}`}
         data-pile={`${kind} ${names[node]}`}
         data-count={contents.count}
-        style={hueOfShard(pile.shard)}
+        style={hueOfShard(session, pile.shard)}
       >
         {drawn && <PileDrawing {...drawn} text={text} />}
-        {drawn && isInteractive && contents.count > 0 && canFollowWrites() && (
+        {drawn && isInteractive && contents.count > 0 && canFollowWrites(session) && (
           <PileButton {...drawn} text={text} />
         )}
         {!drawn && !caption && kind === 'lacking' && (
@@ -152,10 +155,13 @@ export function BufferLimit({ box, share }: { readonly box: Box; readonly share:
 }
 
 /** The pile can be empty during a rewind, so its button takes the focus back when this write reappears. */
-let chosen: { readonly node: number; readonly serial: number } | null = null;
+const pileOf = perRun(() => ({
+  chosen: null as { readonly node: number; readonly serial: number } | null,
+}));
 
 /** Covers the squares. The pointer or the arrow keys choose one, and a click rewinds to its write. */
 function PileButton({ pile: { node, contents }, scale, room, text }: PileProps) {
+  const session = useSession();
   const { t } = useFit();
   const [wanted, setWanted] = useState(0);
   const { writes, count } = contents;
@@ -179,7 +185,8 @@ function PileButton({ pile: { node, contents }, scale, room, text }: PileProps) 
   };
   const regainFocus = (button: HTMLElement | null): void => {
     const isChosen =
-      chosen?.node === node && writes.some(({ serial }) => serial === chosen?.serial);
+      pileOf(session).chosen?.node === node &&
+      writes.some(({ serial }) => serial === pileOf(session).chosen?.serial);
     if (isChosen && document.activeElement === document.body)
       button?.focus({ preventScroll: true });
   };
@@ -195,12 +202,12 @@ function PileButton({ pile: { node, contents }, scale, room, text }: PileProps) 
       title={`${text}\n${label}`}
       onPointerMove={(event) => setWanted(pointedBy(event))}
       onKeyDown={onKeyDown}
-      onBlur={() => (chosen = null)}
+      onBlur={() => (pileOf(session).chosen = null)}
       onClick={(event) => {
         const write = writes[event.detail === 0 ? cursor : pointedBy(event)];
         if (write === undefined) return;
-        chosen = { node, serial: write.serial };
-        followWrite(write);
+        pileOf(session).chosen = { node, serial: write.serial };
+        followWrite(session, write);
       }}
     >
       <i style={styleOf({ ...square, y: room.height + square.y })} />

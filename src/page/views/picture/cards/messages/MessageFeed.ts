@@ -4,7 +4,8 @@
  */
 import { SECOND_US } from '../../../../../model/base/timeUnits.ts';
 import type { Capture, CaptureQuery } from '../../../../../model/protocol/Capture.ts';
-import type { Answer } from '../../../../../model/protocol/messages.ts';
+import type { RunSession } from '../../../../store/session/session.ts';
+import { historyKeyOf } from '../../../../store/run.ts';
 
 /** News stays on the screen for this long after it has arrived, in simulated time up to real speed. */
 export const NEWS_HOLD_US = 1.2 * SECOND_US;
@@ -15,12 +16,6 @@ const RESERVE_US = SECOND_US;
 const PAUSE_MS = 200;
 /** At a higher speed, no message stays on the screen long enough to be read. */
 export const MESSAGES_SPEED_MAX = 5;
-
-export interface CaptureSource {
-  readonly capture: (query: CaptureQuery) => Promise<Answer<Capture | null>>;
-  /** Changes with every input and every switch to another history. */
-  readonly historyKey: () => string;
-}
 
 export interface FeedMoment {
   readonly nowUs: number;
@@ -41,7 +36,7 @@ export function queryAround({ nowUs, speed, routineOf }: FeedMoment): CaptureQue
 }
 
 export class MessageFeed {
-  readonly #source: CaptureSource;
+  readonly #session: RunSession;
   readonly #onChange: () => void;
   #held: {
     readonly key: string;
@@ -51,15 +46,15 @@ export class MessageFeed {
   #askedKey: string | null = null;
   #answeredMs = -Infinity;
 
-  constructor(source: CaptureSource, onChange: () => void) {
-    this.#source = source;
+  constructor(session: RunSession, onChange: () => void) {
+    this.#session = session;
     this.#onChange = onChange;
   }
 
   /** Returns the capture for a moment, or null while there is none, and requests the next one if it is due. */
   captureAt(moment: FeedMoment): Capture | null {
     if (moment.speed > MESSAGES_SPEED_MAX) return null;
-    const history = this.#source.historyKey();
+    const history = historyKeyOf(this.#session.state);
     const key = `${history} ${moment.routineOf.join()}`;
     const query = queryAround(moment);
     if (this.#askedKey !== key && this.#isDue(key, query, moment)) void this.#load(key, query);
@@ -77,7 +72,7 @@ export class MessageFeed {
 
   async #load(key: string, query: CaptureQuery): Promise<void> {
     this.#askedKey = key;
-    const answer = await this.#source.capture(query);
+    const answer = await this.#session.ask('messages.capture', query);
     if (this.#askedKey !== key) return;
     this.#askedKey = null;
     this.#answeredMs = performance.now();

@@ -12,15 +12,16 @@ import { palette } from '../../../../ui/palette.ts';
 import { packetsOf } from '../../packets/packetsOf.ts';
 import styles from '../Arrows.module.css';
 import type { CardLink } from '../CardsModel.ts';
-import type { PictureSource } from '../PictureSource.ts';
 import { useFit } from '../useFit.ts';
 import { AnimatedMessages, canAnimate } from './AnimatedMessages.ts';
 import { drawMessages } from './drawMessages.ts';
 import { messagesOf, type DrawnMessage, type CardsTraffic, type SentPacket } from './messagesOf.ts';
 import { PacketNews } from './PacketNews.ts';
+import type { Workspace } from '../../../../store/session/session.ts';
+import { useSession, useWorkspace } from '../../../../store/session/context.ts';
+import { readPlayback, readShownRun } from '../pictureState.ts';
 
 interface MessagesProps {
-  readonly source: PictureSource;
   readonly layout: CardsLayout;
   readonly router: Router;
   readonly links: readonly CardLink[];
@@ -28,7 +29,9 @@ interface MessagesProps {
 }
 
 /** The single packets that travel along their links. A few slow ones are animated, and others are drawn in every frame. */
-export function Messages({ source, layout, router, links, isMain }: MessagesProps) {
+export function Messages({ layout, router, links, isMain }: MessagesProps) {
+  const session = useSession();
+  const workspace = useWorkspace();
   const canvas = useRef<HTMLCanvasElement>(null);
   const layer = useRef<HTMLDivElement>(null);
   const animated = useRef<AnimatedMessages>(null);
@@ -45,16 +48,16 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
   }, []);
   useEffect(() => {
     let drawn: readonly unknown[] = [];
-    const news = new PacketNews(() => (drawn = []));
-    return onTick(() => {
-      const playback = source.playback();
-      const selected = source.isInteractive ? selectionStore.getState().group : NO_NODES;
-      const shown = [source.frames.serial, palette(), selected, ...Object.values(playback)];
-      const run = shown.every((one, at) => one === drawn[at]) ? null : source.read();
+    const news = new PacketNews(session, () => (drawn = []));
+    return onTick(workspace, () => {
+      const playback = readPlayback(session);
+      const selected = selectionStore.get(session).group;
+      const shown = [session.frames.serial, palette(), selected, ...Object.values(playback)];
+      const run = shown.every((one, at) => one === drawn[at]) ? null : readShownRun(session);
       if (!run || !canvas.current) return;
       drawn = shown;
       const packets = packetsOf(run, playback.speed, playback.isPlaying);
-      const canCapture = source.isInteractive && !isLargeCluster(run.summary.nodes.length);
+      const canCapture = workspace.isInteractive && !isLargeCluster(run.summary.nodes.length);
       const traffic = {
         hasNews: canCapture ? (packet: SentPacket) => news.has(run.summary, packet) : undefined,
         layout,
@@ -69,16 +72,16 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
       };
       const messages = messagesOf(traffic);
       painters.set(canvas.current, (context) => drawMessages(context, traffic, messages));
-      const isWatched = source.isInteractive && playback.isPlaying && !playback.isCovered;
+      const isWatched = workspace.isInteractive && playback.isPlaying && !playback.isCovered;
       const isLive = isWatched && playback.videoMs === undefined;
       const isAnimated = isLive && messages.length > 0 && canAnimate(messages, playback.speed);
       if (isAnimated) animated.current?.show(traffic, messages, playback.speed);
       else animated.current?.clear();
       // With more frames, a new message appears closer to its sender.
-      if (isAnimated || packets.hasSinglePackets) preferSmoothMotion();
-      paint(canvas.current, widthPx, heightPx, traffic, isAnimated ? [] : messages);
+      if (isAnimated || packets.hasSinglePackets) preferSmoothMotion(workspace);
+      paint(workspace, canvas.current, widthPx, heightPx, traffic, isAnimated ? [] : messages);
     });
-  }, [source, layout, router, links, fit, isMain, widthPx, heightPx]);
+  }, [session, workspace, layout, router, links, fit, isMain, widthPx, heightPx]);
   return (
     <>
       <canvas
@@ -99,9 +102,8 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
   );
 }
 
-const NO_NODES: readonly number[] = [];
-
 function paint(
+  workspace: Workspace,
   canvas: HTMLCanvasElement,
   widthPx: number,
   heightPx: number,
@@ -109,7 +111,7 @@ function paint(
   messages: readonly DrawnMessage[],
 ): void {
   if (messages.length > 0) {
-    requireSmoothMotion();
+    requireSmoothMotion(workspace);
     const context = fitCanvas(canvas, widthPx, heightPx);
     if (context !== null) drawMessages(context, traffic, messages);
   } else if (canvas.width > 0) {

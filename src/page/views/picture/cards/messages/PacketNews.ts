@@ -1,12 +1,11 @@
 /** Says which packets in flight have news. It reads the same capture as the mesh, so the two always agree. */
 import type { Capture } from '../../../../../model/protocol/Capture.ts';
 import type { RunSummary } from '../../../../../model/protocol/Summary.ts';
-import { askHost } from '../../../../store/link/link.ts';
-import { historyKeyOf, runStore } from '../../../../store/run.ts';
 import { topicOf } from './newsTopic.ts';
 import { MessageFeed } from './MessageFeed.ts';
 import { narrowNews, findFocusedSuspect } from './narrowNews.ts';
 import type { SentPacket } from './messagesOf.ts';
+import type { RunSession } from '../../../../store/session/session.ts';
 
 /** A frame has a packet's progress and travel time as 32-bit floats. */
 const ROUNDING_US = 2;
@@ -28,14 +27,8 @@ export class PacketNews {
   readonly #feed: MessageFeed;
 
   /** @param onChange is called when a capture has arrived */
-  constructor(onChange: () => void) {
-    this.#feed = new MessageFeed(
-      {
-        capture: (query) => askHost('messages.capture', query),
-        historyKey: () => historyKeyOf(runStore.getState()),
-      },
-      onChange,
-    );
+  constructor(session: RunSession, onChange: () => void) {
+    this.#feed = new MessageFeed(session, onChange);
   }
 
   has(summary: RunSummary, packet: SentPacket): boolean {

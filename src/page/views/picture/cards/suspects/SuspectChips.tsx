@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react';
 import { chooseSuspect } from '../../../../store/chooseSuspect.ts';
 import { nameOf } from '../../../../store/nodeNames.ts';
-import { useRun } from '../../../../store/run.ts';
 import { useT } from '../../../shared/language/useT.ts';
 import { listChips } from './listChips.ts';
+import { useRun, useSession, useWorkspace } from '../../../../store/session/context.ts';
 import styles from './SuspectChips.module.css';
 
 /** Lets the user choose whose failure the picture follows. */
 export function SuspectChips(): ReactNode {
+  const session = useSession();
+  const workspace = useWorkspace();
   const t = useT();
   // The text changes only if the suspects do, whereas every summary has a new object.
   const json = useRun(({ summary }) => JSON.stringify(listChips(summary?.marks?.suspicions)));
@@ -21,9 +23,9 @@ export function SuspectChips(): ReactNode {
           type="button"
           aria-pressed={isSubject}
           data-name={count > 1 ? undefined : ''}
-          onClick={() => chooseSuspect(nameOf(node))}
+          onClick={() => chooseSuspect(workspace, nameOf(session, node))}
         >
-          {count > 1 ? t('cards.suspectedReplicas', { count }) : nameOf(node)}
+          {count > 1 ? t('cards.suspectedReplicas', { count }) : nameOf(session, node)}
         </button>
       ))}
     </fieldset>

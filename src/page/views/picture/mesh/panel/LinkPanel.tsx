@@ -9,12 +9,12 @@ import { offers, useAllows } from '../../../../store/challenge/rules.ts';
 import { isAllowedIn, linkFault } from '../../../../store/faultActions.ts';
 import { isLessonOpen, useLesson } from '../../../../store/lesson/lesson.ts';
 import { useNameOf } from '../../../../store/nodeNames.ts';
-import { useRun } from '../../../../store/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Segmented } from '../../../../ui/Segmented.tsx';
 import { useT, type T } from '../../../shared/language/useT.ts';
 import styles from './Panel.module.css';
 import { PanelHead } from './PanelHead.tsx';
+import { useRun, useSession } from '../../../../store/session/context.ts';
 
 const DIRECTIONS = ['both', 'there', 'back'] as const;
 const ACTIONS = ['isolate', 'slow'] as const;
@@ -23,6 +23,7 @@ type Ends = readonly [from: number, to: number];
 
 /** The selected link: the state of each direction, and the buttons that cut, slow and heal it. */
 export function LinkPanel({ link: [a, b] }: { readonly link: Ends }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const summary = useRun((run) => run.summary);
@@ -52,7 +53,10 @@ export function LinkPanel({ link: [a, b] }: { readonly link: Ends }): ReactNode 
           <Button
             look="strong"
             onClick={() =>
-              void giveTogether([...ids].map((fault) => ({ type: 'link.heal', fault })))
+              void giveTogether(
+                session,
+                [...ids].map((fault) => ({ type: 'link.heal', fault })),
+              )
             }
           >
             {nameHealing(summary, ids, t)}
@@ -101,6 +105,7 @@ function isFullCut({ kind, plane }: LinkFault): boolean {
 
 /** A double click injects one fault. */
 function FaultButtons({ link: [a, b] }: { readonly link: Ends }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const allows = useAllows();
@@ -139,7 +144,7 @@ function FaultButtons({ link: [a, b] }: { readonly link: Ends }): ReactNode {
           <Button
             key={action}
             whyNot={action === 'isolate' && isCut ? t('mesh.alreadyCut') : null}
-            onClick={({ detail }) => detail <= 1 && void giveInput(inputOf(action))}
+            onClick={({ detail }) => detail <= 1 && void giveInput(session, inputOf(action))}
           >
             {t(`fault.link_${action}`)}
           </Button>

@@ -7,6 +7,7 @@ import { labelOf } from '../describeNews.ts';
 import { selectMessage } from '../meshSelection.ts';
 import { showOnItsWay } from './followMessage.ts';
 import { useCanStep } from './NextNews.tsx';
+import { useSession } from '../../../../store/session/context.ts';
 import styles from './Panel.module.css';
 
 /** Messages as buttons, each of which selects its message and goes to its time. */
@@ -15,6 +16,7 @@ export function MessageList({
 }: {
   readonly messages: readonly CapturedMessage[];
 }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const canStep = useCanStep();
@@ -26,7 +28,7 @@ export function MessageList({
           <button
             type="button"
             className={styles.link}
-            onClick={() => void (canStep ? showOnItsWay : selectMessage)(message)}
+            onClick={() => void (canStep ? showOnItsWay : selectMessage)(session, message)}
           >
             {t('mesh.messageName', {
               from: nameOf(message.from),

@@ -4,7 +4,6 @@ import { SECOND_US } from '../../../../../model/base/timeUnits.ts';
 import type { CapturedMessage, CaptureQuery } from '../../../../../model/protocol/Capture.ts';
 import { isLessonOpen, useLesson } from '../../../../store/lesson/lesson.ts';
 import { useNameOf } from '../../../../store/nodeNames.ts';
-import { useRun } from '../../../../store/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { useT, type T } from '../../../shared/language/useT.ts';
 import { effectsOf } from '../../../shared/messages/causes.ts';
@@ -24,6 +23,7 @@ import { NextNews, useCanStep } from './NextNews.tsx';
 import styles from './Panel.module.css';
 import { PanelHead } from './PanelHead.tsx';
 import { useDetails } from './useDetails.ts';
+import { useRun, useSession } from '../../../../store/session/context.ts';
 
 /** The capture begins before the message, so that a fault can be placed there, and ends after an election's delay. */
 const BEFORE_US = 2 * SECOND_US;
@@ -41,6 +41,7 @@ export function MessagePanel({
 }: {
   readonly message: CapturedMessage;
 }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const isInLesson = useLesson(isLessonOpen);
@@ -52,8 +53,8 @@ export function MessagePanel({
   );
   const capture = useDetails(queryFor(chosen, hasDelay));
   useEffect(() => {
-    if (capture !== null) dropAbandonedMessage(capture);
-  }, [capture]);
+    if (capture !== null) dropAbandonedMessage(session, capture);
+  }, [session, capture]);
   const message = capture?.messages.find(({ id }) => id === chosen.id) ?? chosen;
   const effects = useMemo(() => capture && effectsOf(capture, message), [capture, message]);
   const isOver = useRun(({ transport }) => transport.nowUs >= doneUsOf(message));
@@ -120,6 +121,7 @@ interface FollowButtonProps {
 }
 
 function FollowButton({ message, isOver, effects }: FollowButtonProps): ReactNode {
+  const session = useSession();
   const t = useT();
   if (!useCanStep()) return null;
   const next = effects?.[0];
@@ -129,7 +131,9 @@ function FollowButton({ message, isOver, effects }: FollowButtonProps): ReactNod
     <Button
       look="strong"
       whyNot={whyNot}
-      onClick={() => void (isOver && next ? showOnItsWay(next) : followToEnd(message))}
+      onClick={() =>
+        void (isOver && next ? showOnItsWay(session, next) : followToEnd(session, message))
+      }
     >
       {t('mesh.follow')}
     </Button>

@@ -1,10 +1,11 @@
 import { useState, type ReactNode } from 'react';
 import { formatDuration } from '../../../../../model/base/formatTime.ts';
 import { isLessonOpen, useLesson } from '../../../../store/lesson/lesson.ts';
-import { historyKeyOf, runStore, useRun } from '../../../../store/run.ts';
+import { historyKeyOf } from '../../../../store/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { useT } from '../../../shared/language/useT.ts';
 import { SEARCH_US, showNextNews } from './followMessage.ts';
+import { useRun, useSession } from '../../../../store/session/context.ts';
 import styles from './Panel.module.css';
 
 /** The note that no news follows stays for this much simulated time. */
@@ -18,6 +19,7 @@ export function useCanStep(): boolean {
 
 /** The button that steps to the next message which tells its receiver something new. */
 export function NextNews(): ReactNode {
+  const session = useSession();
   const t = useT();
   const [quietAt, setQuietAt] = useState<{ history: string; atUs: number } | null>(null);
   const isQuiet = useRun((run) => {
@@ -25,9 +27,9 @@ export function NextNews(): ReactNode {
     return quietAt?.history === historyKeyOf(run) && agoUs >= 0 && agoUs < NOTE_US;
   });
   const step = async (): Promise<void> => {
-    const run = runStore.getState();
+    const run = session.state;
     const searched = { history: historyKeyOf(run), atUs: run.transport.nowUs };
-    setQuietAt((await showNextNews()) ? null : searched);
+    setQuietAt((await showNextNews(session)) ? null : searched);
     requestAnimationFrame(keepFocus);
   };
   if (!useCanStep()) return null;

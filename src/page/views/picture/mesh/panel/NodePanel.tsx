@@ -9,7 +9,6 @@ import {
 import { isSentinel } from '../../../../../model/protocol/deployment.ts';
 import type { NodeFact } from '../../../../../model/protocol/Gossip.ts';
 import { useNameOf } from '../../../../store/nodeNames.ts';
-import { runStore, useRun } from '../../../../store/run.ts';
 import { selectLink } from '../../../../store/selection.ts';
 import { useT, type T } from '../../../shared/language/useT.ts';
 import { selectMessage } from '../meshSelection.ts';
@@ -19,6 +18,8 @@ import { useCanStep } from './NextNews.tsx';
 import styles from './Panel.module.css';
 import { PanelHead } from './PanelHead.tsx';
 import { useDetails } from './useDetails.ts';
+import type { RunSession } from '../../../../store/session/session.ts';
+import { useRun, useSession } from '../../../../store/session/context.ts';
 
 /** The capture of the node's messages is renewed at each multiple of this time. */
 const PERIOD_US = 15 * SECOND_US;
@@ -27,6 +28,7 @@ const REPORTS_MAX = 3;
 
 /** What the selected node knows, and from whom it learned that. Each row leads to its link. */
 export function NodePanel({ node }: { readonly node: number }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const view = useRun(({ summary }) => summary?.gossip);
@@ -43,7 +45,9 @@ export function NodePanel({ node }: { readonly node: number }): ReactNode {
         title={t('mesh.nodeTitle', { name: nameOf(node) })}
         revealsPanel={rows.length > 0}
       />
-      {facts !== null && rows.length === 0 && <p className={styles.note}>{whyEmpty(facts, t)}</p>}
+      {facts !== null && rows.length === 0 && (
+        <p className={styles.note}>{whyEmpty(session, facts, t)}</p>
+      )}
       {rows.length > 0 && (
         <table className={styles.table} aria-busy={capture === null}>
           <thead>
@@ -64,9 +68,9 @@ export function NodePanel({ node }: { readonly node: number }): ReactNode {
   );
 }
 
-function whyEmpty(facts: readonly NodeFact[], t: T): string {
+function whyEmpty(session: RunSession, facts: readonly NodeFact[], t: T): string {
   if (facts.length === 0) return t('mesh.knowsNothing');
-  return t(runStore.getState().summary?.slots ? 'mesh.knowsNoNode' : 'mesh.isMonitored');
+  return t(session.state.summary?.slots ? 'mesh.knowsNoNode' : 'mesh.isMonitored');
 }
 
 /** The previous capture stays while the next one is being recorded. */
@@ -94,6 +98,7 @@ interface RowProps {
 }
 
 function Row({ node, row: { peer, facts }, capture }: RowProps): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const [known] = facts;
@@ -106,7 +111,7 @@ function Row({ node, row: { peer, facts }, capture }: RowProps): ReactNode {
           type="button"
           className={styles.link}
           aria-label={t('stage.link', { from: nameOf(node), to: nameOf(peer) })}
-          onClick={() => selectLink([node, peer])}
+          onClick={() => selectLink(session, [node, peer])}
         >
           {nameOf(peer)}
         </button>
@@ -171,6 +176,7 @@ function describeStart({ fromUs }: Capture, t: T): string {
 }
 
 function Source({ message }: { readonly message: CapturedMessage }): ReactNode {
+  const session = useSession();
   const t = useT();
   const nameOf = useNameOf();
   const canStep = useCanStep();
@@ -178,7 +184,7 @@ function Source({ message }: { readonly message: CapturedMessage }): ReactNode {
     <button
       type="button"
       className={styles.link}
-      onClick={() => void (canStep ? showOnItsWay : selectMessage)(message)}
+      onClick={() => void (canStep ? showOnItsWay : selectMessage)(session, message)}
     >
       {t('mesh.source', { name: nameOf(message.from), at: formatClock(message.readUs, 100_000) })}
     </button>

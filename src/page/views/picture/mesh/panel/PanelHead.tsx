@@ -3,6 +3,7 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import { IconButton } from '../../../../ui/IconButton.tsx';
 import { useT } from '../../../shared/language/useT.ts';
 import { clearMeshSelection } from '../meshSelection.ts';
+import { useSession } from '../../../../store/session/context.ts';
 import styles from './Panel.module.css';
 
 interface PanelHeadProps {
@@ -15,6 +16,7 @@ interface PanelHeadProps {
 const DRAWING_SHARE = 0.3;
 
 export function PanelHead({ title, revealsPanel = false }: PanelHeadProps): ReactNode {
+  const session = useSession();
   const t = useT();
   const head = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -26,7 +28,11 @@ export function PanelHead({ title, revealsPanel = false }: PanelHeadProps): Reac
   return (
     <header ref={head} className={styles.head}>
       <h2 aria-live="polite">{title}</h2>
-      <IconButton label={t('app.close')} icon={<X size={16} />} onClick={clearMeshSelection} />
+      <IconButton
+        label={t('app.close')}
+        icon={<X size={16} />}
+        onClick={() => clearMeshSelection(session)}
+      />
     </header>
   );
 }

@@ -1,7 +1,6 @@
 import type { DescribedGroup } from '../../../../charts/failureDetection/layoutAreas.ts';
 import { useT } from '../../language/useT.ts';
-import { onFrame } from '../../../../store/link/frameLoop.ts';
-import { LiveCanvas } from '../../../../ui/LiveCanvas.tsx';
+import { LiveCanvas } from '../../live/LiveCanvas.tsx';
 import { describeGroup } from '../describeGroup.ts';
 import type { Disagreement } from './disagreement.ts';
 import { drawAreas } from './drawAreas.ts';
@@ -27,7 +26,6 @@ export function GroupArea({ now, row, className }: GroupAreaProps) {
     <LiveCanvas
       hasText
       className={className}
-      subscribe={onFrame}
       stamp={() => `${now.version}/${row?.nodes[0]}/${labels.join()}`}
       draw={(surface) => drawAreas(surface, now.bands, row ? [row] : now.groups, labels)}
     />

@@ -2,13 +2,13 @@ import type { DescribedGroup } from '../../../../charts/failureDetection/layoutA
 import type { LargeCluster } from '../../../../charts/large/groupLargeCluster.ts';
 import { formatInteger } from '../../../../../model/base/formatQuantity.ts';
 import { useT } from '../../language/useT.ts';
-import { onFrame } from '../../../../store/link/frameLoop.ts';
 import { selectNode } from '../../../../store/selection.ts';
-import { LiveCanvas } from '../../../../ui/LiveCanvas.tsx';
+import { LiveCanvas } from '../../live/LiveCanvas.tsx';
 import { describeNodes } from '../describeGroup.ts';
 import styles from './LargeClusterViews.module.css';
 import { drawSwatch } from './drawAreas.ts';
 import { formatStatement } from './formatStatement.ts';
+import { useSession } from '../../../../store/session/context.ts';
 
 interface StatementsProps {
   readonly cluster: LargeCluster;
@@ -27,6 +27,7 @@ const NAMES_MAX = 3;
  * Clicking a node's name selects the node.
  */
 export function Statements({ cluster, group, onOpen, isOpen }: StatementsProps) {
+  const session = useSession();
   const t = useT();
   const count = group.nodes.length;
   const who =
@@ -55,12 +56,11 @@ export function Statements({ cluster, group, onOpen, isOpen }: StatementsProps) 
               <li key={`${verdict}/${isNamed ? subjects[0] : ''}`}>
                 <LiveCanvas
                   className={styles.swatch}
-                  subscribe={onFrame}
                   stamp={() => ''}
                   draw={(surface) => drawSwatch(surface, verdict, isNamed)}
                 />
                 {isNamed ? (
-                  <button type="button" onClick={() => selectNode(subjects[0] ?? null)}>
+                  <button type="button" onClick={() => selectNode(session, subjects[0] ?? null)}>
                     {text}
                   </button>
                 ) : (

@@ -4,8 +4,6 @@
  * on screen.
  */
 import { useEffect } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Beliefs } from '../../../../../model/protocol/Beliefs.ts';
 import { isObserving } from '../../../../charts/failureDetection/beliefMatrix.ts';
 import {
@@ -25,8 +23,10 @@ import {
 } from '../../../../../model/protocol/network/Reachability.ts';
 import { onFrame } from '../../../../store/link/frameLoop.ts';
 import { subscribeToSections } from '../../../../store/link/subscriptions.ts';
-import { runStore } from '../../../../store/run.ts';
 import { largeClusterNow } from '../largeClusterNow.ts';
+import type { RunSession } from '../../../../store/session/session.ts';
+import { createRunStore, perRun } from '../../../../store/session/scoped.ts';
+import { useScopedStore, useSession, useWorkspace } from '../../../../store/session/context.ts';
 
 export interface Disagreement {
   readonly cluster: LargeCluster;
@@ -46,8 +46,8 @@ export interface Disagreement {
 
 const PERIOD_MS = 250;
 
-const store = createStore<{ readonly now: Disagreement | null }>()(() => ({ now: null }));
-let lastMs = -Infinity;
+const store = createRunStore<{ readonly now: Disagreement | null }>(() => ({ now: null }));
+const samplingOf = perRun(() => ({ lastMs: -Infinity }));
 let version = 0;
 
 /**
@@ -55,20 +55,26 @@ let version = 0;
  * this run.
  */
 export function useDisagreement(): Disagreement | null {
-  useEffect(() => subscribeToSections({ beliefs: true }), []);
-  useEffect(() => onFrame((frame, timeMs) => sample(frame, timeMs)), []);
-  return useStore(store, ({ now }) => now);
+  const session = useSession();
+  const workspace = useWorkspace();
+  useEffect(() => subscribeToSections(workspace, { beliefs: true }), [workspace]);
+  useEffect(
+    () => onFrame(workspace, (frame, timeMs) => sample(session, frame, timeMs)),
+    [workspace, session],
+  );
+  return useScopedStore(store, ({ now }) => now);
 }
 
-function sample(frame: FrameView | null, timeMs: number): void {
-  if (timeMs - lastMs < PERIOD_MS) return;
-  lastMs = timeMs;
-  const cluster = largeClusterNow();
-  const network = runStore.getState().summary?.reachability ?? ALL_REACHABLE;
-  const { now } = store.getState();
+function sample(session: RunSession, frame: FrameView | null, timeMs: number): void {
+  const sampling = samplingOf(session);
+  if (timeMs - sampling.lastMs < PERIOD_MS) return;
+  sampling.lastMs = timeMs;
+  const cluster = largeClusterNow(session);
+  const network = session.state.summary?.reachability ?? ALL_REACHABLE;
+  const { now } = store.get(session);
   const fits = cluster !== null && frame?.nodes.length === cluster.cards.length * NodeField.size;
   if (!fits || frame.beliefs.length === 0) {
-    if (now !== null && now.cluster !== cluster) store.setState({ now: null });
+    if (now !== null && now.cluster !== cluster) store.set(session, { now: null });
     return;
   }
   const observers = [...cluster.cards.keys()].filter((node) => isObserving(frame.nodes, node));
@@ -78,7 +84,7 @@ function sample(frame: FrameView | null, timeMs: number): void {
     isSame(now.observers, observers) &&
     isSame(now.beliefs, frame.beliefs);
   if (!isKnown)
-    store.setState({ now: disagreementOf(cluster, network, frame.beliefs.slice(), observers) });
+    store.set(session, { now: disagreementOf(cluster, network, frame.beliefs.slice(), observers) });
 }
 
 export function disagreementOf(

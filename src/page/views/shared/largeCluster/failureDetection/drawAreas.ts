@@ -7,9 +7,9 @@ import {
   layoutAreas,
   type DescribedGroup,
 } from '../../../../charts/failureDetection/layoutAreas.ts';
-import type { Surface } from '../../../../ui/LiveCanvas.tsx';
 import { SMALL_TEXT_PX } from '../../../../ui/textScale.ts';
 import { patternFill } from '../../../../ui/patternFill.ts';
+import type { Surface } from '../../../../ui/Surface.ts';
 
 const PATTERNS = { fail: 'hatch', pfail: 'dots', strange: 'rows' } as const;
 const LINES = { fail: 'ink', pfail: 'suspect-mark', strange: 'ink-2' } as const;

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import type { ViolationSearch } from '../../../../../analysis/runs/breaking/searchViolation.ts';
 import { findResendTrial, listUnapplied } from '../../../../../analysis/runs/breaking/findings.ts';
 import { STOPPED } from '../../../../../analysis/runs/experiments/Workers.ts';
@@ -15,10 +14,11 @@ import { Button } from '../../../../ui/Button.tsx';
 import { describeInputError } from '../../../shared/labels/describeInputError.ts';
 import styles from './Breaking.module.css';
 import { breakingStore, openTrial } from './tryToBreak.ts';
+import { useScopedStore, useWorkspace } from '../../../../store/session/context.ts';
 
 export function BreakButton({ start }: { readonly start: () => void }) {
   const t = useT();
-  const pool = useStore(breakingStore, (state) => state.pool);
+  const pool = useScopedStore(breakingStore, (state) => state.pool);
   return (
     <Button look="strong" onClick={() => (pool ? pool.close() : start())}>
       {t(pool ? 'breaking.stop' : 'breaking.start')}
@@ -28,7 +28,7 @@ export function BreakButton({ start }: { readonly start: () => void }) {
 
 export function BreakResult() {
   const t = useT();
-  const { pool, search } = useStore(breakingStore);
+  const { pool, search } = useScopedStore(breakingStore);
   if (pool === null && search === null) return null;
   const [lead, text] =
     pool === null && search ? describeEnd(t, search) : ['', describeSearchProgress(t, search)];
@@ -59,6 +59,7 @@ export function BreakResult() {
 
 /** The result of resending commands, and the client's settings that had no effect. */
 function FurtherResults({ search }: { readonly search: ViolationSearch }) {
+  const workspace = useWorkspace();
   const t = useT();
   const [lead, text] = describeResends(t, search);
   const trial = findResendTrial(search);
@@ -68,7 +69,9 @@ function FurtherResults({ search }: { readonly search: ViolationSearch }) {
     <p data-testid="resend-result">
       {lead && <strong>{lead}</strong>} {[text, ...notes].join(' ')}{' '}
       {trial && (
-        <Button onClick={() => void openTrial(search, trial)}>{t('breaking.openResend')}</Button>
+        <Button onClick={() => void openTrial(workspace, search, trial)}>
+          {t('breaking.openResend')}
+        </Button>
       )}
     </p>
   );

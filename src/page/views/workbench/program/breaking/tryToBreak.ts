@@ -1,5 +1,4 @@
 /** Runs the search for a violation of the program in the editor. */
-import { createStore } from 'zustand/vanilla';
 import {
   searchViolation,
   type ViolationSearch,
@@ -11,9 +10,10 @@ import {
 } from '../../../../../analysis/runs/breaking/findings.ts';
 import { openRun, requestOrNotify } from '../../../../store/actions.ts';
 import { WorkerPool } from '../../../../store/manyRuns/WorkerPool.ts';
-import { inputsOfBranch, runStore } from '../../../../store/run.ts';
 import { chosenDraft, draftStore } from '../drafts.ts';
 import { prepareDraftRun } from '../runDraft.ts';
+import type { Workspace } from '../../../../store/session/session.ts';
+import { createWorkspaceStore, perWorkspace } from '../../../../store/session/scoped.ts';
 
 interface Breaking {
   /** The workers, while the search is running. */
@@ -22,67 +22,77 @@ interface Breaking {
 }
 
 const IDLE: Breaking = { pool: null, search: null };
-export const breakingStore = createStore<Breaking>(() => IDLE);
+export const breakingStore = createWorkspaceStore<Breaking>(() => IDLE, watchSubject);
 
 /** A search and its result apply only while none of these changes. */
-function readSubject(): readonly unknown[] {
+function readSubject(workspace: Workspace): readonly unknown[] {
   const drafts = draftStore.getState();
   const program = [chosenDraft(drafts).source, drafts.ratePerSecond];
   // The editor adopts the number of instances of the run that a search opens.
-  const { pool, search } = breakingStore.getState();
+  const { pool, search } = breakingStore.get(workspace);
   const instances =
     pool === null && search && (findDecidingTrial(search) ?? findResendTrial(search))
       ? 0
       : drafts.instances;
-  return [...program, instances, runStore.getState().setup, inputsOfBranch().length];
+  return [...program, instances, workspace.session.state.setup, workspace.session.inputs.length];
 }
 
-let subject: readonly unknown[] = [];
+const searchedOf = perWorkspace(() => ({ subject: [] as readonly unknown[] }));
 
-function show(state: Breaking): void {
-  breakingStore.setState(state);
-  subject = readSubject();
+function show(workspace: Workspace, state: Breaking): void {
+  breakingStore.set(workspace, state);
+  searchedOf(workspace).subject = readSubject(workspace);
 }
 
-function discardIfOutdated(): void {
-  const { pool, search } = breakingStore.getState();
-  if ((pool ?? search) === null || readSubject().every((part, at) => part === subject[at])) return;
-  breakingStore.setState(IDLE);
+function discardIfOutdated(workspace: Workspace): void {
+  const { pool, search } = breakingStore.get(workspace);
+  if (
+    (pool ?? search) === null ||
+    readSubject(workspace).every((part, at) => part === searchedOf(workspace).subject[at])
+  )
+    return;
+  breakingStore.set(workspace, IDLE);
   pool?.close();
 }
 
-draftStore.subscribe(discardIfOutdated);
-runStore.subscribe(discardIfOutdated);
+function watchSubject(workspace: Workspace): void {
+  workspace.onDispose(draftStore.subscribe(() => discardIfOutdated(workspace)));
+  workspace.subscribe(() => discardIfOutdated(workspace));
+}
 
 /** @throws InputError as `prepareDraftRun` does */
-export async function tryToBreak(): Promise<void> {
-  const run = await prepareDraftRun(false);
+export async function tryToBreak(workspace: Workspace): Promise<void> {
+  const run = await prepareDraftRun(workspace.session, false);
   if (run === null) return;
   // The headline must not show the result of an earlier program or search.
-  if (!(await openRun(run.setup, run.inputs))) return;
+  if (!(await openRun(workspace, run.setup, run.inputs))) return;
   // The search gets every core.
-  void requestOrNotify('transport.pause', null);
+  void requestOrNotify(workspace.session, 'transport.pause', null);
   const pool = new WorkerPool(() => 0);
-  const isWanted = (): boolean => breakingStore.getState().pool === pool;
-  breakingStore.getState().pool?.close();
-  show({ pool, search: null });
+  const isWanted = (): boolean => breakingStore.get(workspace).pool === pool;
+  breakingStore.get(workspace).pool?.close();
+  show(workspace, { pool, search: null });
   pool.start();
   const onProgress = (search: ViolationSearch): void => {
-    if (isWanted()) show({ pool, search });
+    if (isWanted()) show(workspace, { pool, search });
   };
   const search = await searchViolation(run, pool, { onProgress }).finally(() => pool.close());
   if (!isWanted()) return;
   const trial = findDecidingTrial(search);
-  if (trial) await openRun(search.setup, listOpenedInputs(trial), trial.atUs);
-  else void requestOrNotify('transport.play', null);
-  show({ pool: null, search });
+  if (trial) await openRun(workspace, search.setup, listOpenedInputs(trial), trial.atUs);
+  else void requestOrNotify(workspace.session, 'transport.play', null);
+  show(workspace, { pool: null, search });
 }
 
 /** Opens a run that the search has reported beside its verdict, and keeps the result. */
-export async function openTrial(search: ViolationSearch, trial: AttemptRun): Promise<void> {
-  breakingStore.setState(IDLE);
-  await openRun(search.setup, listOpenedInputs(trial), trial.atUs);
-  show({ pool: null, search });
+export async function openTrial(
+  workspace: Workspace,
+  search: ViolationSearch,
+  trial: AttemptRun,
+): Promise<void> {
+  breakingStore.set(workspace, IDLE);
+  await openRun(workspace, search.setup, listOpenedInputs(trial), trial.atUs);
+  show(workspace, { pool: null, search });
 }
 
 /** The opened run keeps its replication delay, so that a corrected program meets it too. */

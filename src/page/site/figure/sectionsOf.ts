@@ -1,11 +1,11 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import { drawingOf, shownAt } from '../../../model/formats/lessons/stepParts.ts';
-import type { ViewSubscription } from '../../../model/protocol/ViewSubscription.ts';
+import type { FrameSections } from '../../store/link/subscriptions.ts';
 
-const CARDS = { beliefs: true, packets: true, typed: true, slots: false, seenBy: -1 };
+const CARDS = { beliefs: true, packets: true, typed: true, isSmooth: true };
 
 /** The data that the pictures of all steps of a figure need. */
-export function subscriptionOf(figure: Lesson): ViewSubscription {
+export function sectionsOf(figure: Lesson): FrameSections {
   const drawings = figure.steps.map((_, at) => drawingOf(shownAt(figure, at)));
   return {
     ...CARDS,

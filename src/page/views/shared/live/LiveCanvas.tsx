@@ -1,22 +1,16 @@
 import { useEffect, useRef } from 'react';
-import { fitCanvas } from './fitCanvas.ts';
+import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import styles from './LiveCanvas.module.css';
-import { painters, type Painter } from './painters.ts';
-import { palette } from './palette.ts';
-import type { Palette } from './palette.ts';
-import { useTextScale } from './textScale.ts';
-import { useIsSeen } from './useIsSeen.ts';
-import { useSize } from './useSize.ts';
-import type { Size } from './useSize.ts';
-
-export interface Surface extends Size {
-  readonly context: CanvasRenderingContext2D;
-  readonly palette: Palette;
-}
+import { painters, type Painter } from '../../../ui/painters.ts';
+import { palette } from '../../../ui/palette.ts';
+import { useTextScale } from '../../../ui/textScale.ts';
+import { useIsSeen } from '../../../ui/useIsSeen.ts';
+import { useSize } from '../../../ui/useSize.ts';
+import { onTick } from '../../../store/link/frameLoop.ts';
+import { useWorkspace } from '../../../store/session/context.ts';
+import type { Surface } from '../../../ui/Surface.ts';
 
 interface LiveCanvasProps {
-  /** Registers a callback for every animation frame and returns a function that unsubscribes. */
-  readonly subscribe: (tick: () => void) => () => void;
   /**
    * Returns a value that changes whenever the drawing needs updating. The canvas is not redrawn if
    * this value, the size and the theme are all unchanged.
@@ -32,13 +26,8 @@ interface LiveCanvasProps {
  * A canvas that fills its container and is redrawn in the page's animation loop only when stale. It
  * is invisible to screen readers, so the caller must provide a label and a text alternative.
  */
-export function LiveCanvas({
-  subscribe,
-  stamp,
-  draw,
-  hasText = false,
-  className,
-}: LiveCanvasProps) {
+export function LiveCanvas({ stamp, draw, hasText = false, className }: LiveCanvasProps) {
+  const workspace = useWorkspace();
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(box);
@@ -48,7 +37,7 @@ export function LiveCanvas({
   const drawn = useRef('');
   // Subscribing again after each render also wakes the animation loop.
   useEffect(() =>
-    subscribe(() => {
+    onTick(workspace, () => {
       if (canvas.current === null || !isSeen.current || width === 0 || height === 0) return;
       const theme = palette();
       const key = `${stamp()}|${width}×${height}×${devicePixelRatio}×${scale}|${theme.version}`;
