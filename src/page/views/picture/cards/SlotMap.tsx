@@ -31,7 +31,8 @@ export function SlotMap({ box, ranges, names, bar }: SlotMapProps) {
   const session = useSession();
   const { t, measure } = useFit();
   const described = ranges.slice(0, ranges.length > DESCRIBED_MAX ? 0 : undefined).map((range) => {
-    const params = { slots: formatSlots(range), name: names[range.node] ?? '?' };
+    const params = { slots: formatSlots(range), name: names[range.node] };
+    if (params.name === undefined) return t('cards.mapRangeEmpty', params);
     return t(range.isStale ? 'cards.mapRangeStale' : 'cards.mapRange', params);
   });
   const label = [t('cards.mapLabel'), ...described].join('\n');

@@ -7,7 +7,7 @@ export const english = {
   sentinel: 'A Sentinel is a circle. A thin line joins it to the master that it monitors.',
   keys: 'A node’s bars are its keys. The last ones are hollow while a replica lags, and amber while writes are at risk.',
   noMaster: 'A hatched lane has no running master on this side of the network.',
-  rejecting: 'A lane is grey, with a no-entry sign, while its master rejects writes.',
+  rejecting: 'A lane is grey, with a no-entry sign, while its master accepts no writes.',
   map: 'The clients have cached this slot map. A dashed amber range is stale. Select the map to see the actual owners.',
   request: 'A filled dot is a request, and a hollow dot is a reply.',
   write: 'A moving square is a write on its way to a replica.',
