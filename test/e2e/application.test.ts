@@ -69,7 +69,7 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   const fetched: string[] = [];
   context.on('request', (request) =>
     fetched.push(
-      ...(/Workbench|createEditor|editorTheme|acorn|fetchQuickJs|\.wasm/.exec(request.url()) ?? []),
+      ...(/Workbench|createEditor|editorTheme|fetchQuickJs|\.wasm/.exec(request.url()) ?? []),
     ),
   );
   await ui.openCluster(page);
@@ -92,7 +92,7 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   await expect(ui.headlineOf(page)).toContainText(`“${markup}”`);
   await expect(ui.violationOf(page)).toContainText(markup);
   await expect(page.locator('#own')).toHaveCount(0);
-  expect(new Set(fetched).size).toBe(6);
+  expect(new Set(fetched).size).toBe(5);
 });
 
 test('a limit or an error ends a faulty program', async ({ page }) => {
