@@ -4,8 +4,6 @@ import { stripVTControlCharacters } from 'node:util';
 import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
 import { LongFilesFirst } from './scripts/test/LongFilesFirst.mjs';
-import { COMMAND_LINE_FLAGS } from './bin/shortRunFlags.mjs';
-import { TOOL_FLAGS } from './scripts/build/toolFlags.mjs';
 
 /** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
@@ -85,7 +83,6 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
         'test/support/seedProperties.ts',
       ],
       pool: 'forks',
-      execArgv: [...NATIVE_SIMULATION.execArgv, ...TOOL_FLAGS, ...COMMAND_LINE_FLAGS],
       // Tests wait only for virtual time. This timeout allows for busy machines.
       testTimeout: 180_000,
       hookTimeout: 180_000,

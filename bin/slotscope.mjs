@@ -6,10 +6,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, enableCompileCache } from 'node:module';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
-import { SHORT_RUN_FLAGS } from './shortRunFlags.mjs';
 
 const HELP = `slotscope                   serve the page on this machine and print its address
 slotscope --port 8080       use this port, or the next free one (default 4173)
@@ -42,7 +40,6 @@ if (word === 'bridge') {
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
 } else if (word === 'check') {
-  for (const flag of SHORT_RUN_FLAGS) setFlagsFromString(flag);
   // A check is short, so it runs in this process instead of waiting for a second one to start.
   process.argv.splice(2, 1);
   // Compiling the engine takes a third of a small check.

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from '../../bin/run.mjs';
-import { COMMAND_LINE_FLAGS, SHORT_RUN_FLAGS } from '../../bin/shortRunFlags.mjs';
 import { courseFolder, ROOT_DOCUMENTS, siteUrl } from '../../tools/vite/siteDocuments.mjs';
 
 /** The files and folders that the page is built from. */
@@ -44,7 +43,7 @@ export async function buildPart(part, { outDir = DIST, env, hasLowPriority = fal
   const config = part === 'site' ? 'vite.site.config.ts' : 'vite.config.ts';
   const args = ['build', '-c', config, '--configLoader=native', '-l', 'warn', '--outDir', outDir];
   // The page's stores read `localStorage` when they load, about which Node's own storage would warn.
-  const nodeFlags = ['--no-experimental-webstorage', ...SHORT_RUN_FLAGS, ...COMMAND_LINE_FLAGS];
+  const nodeFlags = ['--no-experimental-webstorage'];
   const options = { env: { ...BUILD_ENV, ...env }, nodeFlags, hasLowPriority };
   return (await runTool('vite/bin/vite.js', args, options)) === 0;
 }

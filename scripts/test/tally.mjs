@@ -1,12 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ROOT, run, runTool } from '../../bin/run.mjs';
-import { COMMAND_LINE_FLAGS } from '../../bin/shortRunFlags.mjs';
-import { TOOL_FLAGS } from '../build/toolFlags.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
-/** Node's arguments for Playwright, whose workers inherit the flags. */
-const PLAYWRIGHT = [...TOOL_FLAGS, ...COMMAND_LINE_FLAGS, 'node_modules/@playwright/test/cli.js'];
+const PLAYWRIGHT = 'node_modules/@playwright/test/cli.js';
 
 /**
  * A test is identified by its `file` and, unless the whole file or stage is meant, its `name`: the
@@ -147,7 +144,7 @@ export async function tallyPlaywright({ projects, files, name, label }) {
   ];
   const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: report };
   // Playwright removes colours itself, and its workers warn about the NO_COLOR that `runTool` sets.
-  const code = await run(process.execPath, [...PLAYWRIGHT, ...args], { env });
+  const code = await run(process.execPath, [PLAYWRIGHT, ...args], { env });
   const result = readReport(report);
   if (!result) return brokenStage('e2e', 'Playwright wrote no report');
   // The outermost suite in Playwright's report is the test file.
