@@ -5,9 +5,6 @@ import './scripts/test/loadSources.mjs';
 import { CHROMIUM_FLAGS, findChromium } from './scripts/test/chromium.mjs';
 
 const executablePath = await findChromium();
-/** A test's page lives for a few seconds, so V8 should optimize only its hottest functions. */
-const V8_FLAGS =
-  '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=50000';
 
 /**
  * Tests the built page in Chromium. `siteSetup` serves dist under `/slotscope/`, because the page
@@ -43,7 +40,7 @@ export default defineConfig({
     // Each test is a first visit. offline.test.ts covers caching the page for later visits.
     serviceWorkers: 'block',
     launchOptions: {
-      args: [...CHROMIUM_FLAGS, V8_FLAGS],
+      args: [...CHROMIUM_FLAGS],
       ...(executablePath ? { executablePath } : {}),
     },
   },
