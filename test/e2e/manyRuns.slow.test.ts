@@ -174,7 +174,7 @@ test('the worst run opens by keyboard before its fault, and loses the writes tha
   await expect(ui.verdictOf(page)).toContainText(VERDICT);
   expect((await axeOf(page).include('[role="dialog"]').analyze()).violations).toEqual([]);
   const runs = page.getByRole('slider', {
-    name: t('runs.runsOf', { choice: 'unchanged', title: t('runs.metric_lostWrites') }),
+    name: t('runs.runsOf', { choice: 'unchanged', title: t('runs.name_lostWrites') }),
   });
   await runs.press('End');
   const valueText = (await runs.getAttribute('aria-valuetext')) ?? '';

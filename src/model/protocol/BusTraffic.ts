@@ -8,3 +8,12 @@ export interface BusTraffic {
   /** The part of `heartbeatBytes` that describes those nodes. */
   readonly gossipBytes: number;
 }
+
+/** The messages of all types that one node has sent on the cluster bus since its latest start. */
+export interface BusSent {
+  readonly messages: number;
+  readonly bytes: number;
+  readonly isRunning: boolean;
+  /** This number changes when the process restarts. */
+  readonly incarnation: number;
+}

@@ -14,20 +14,21 @@ export interface RunPlan {
   readonly noticeUs: number;
   /** For each run, its inputs from `faultUs` on. */
   readonly scripts: readonly (readonly TimedInput[])[];
+  /** The metrics to measure among those that a run has only on request. */
+  readonly metrics?: readonly string[];
 }
 
-export const TRAFFIC_METRICS = [
-  'servedPerSecond',
-  'unservedPercent',
-  'hitRatePercent',
-  'missRatePercent',
-  'evictedKeys',
-  'staleReads',
-] as const;
+/** The commands whose numeric fields are metrics: INFO and CLUSTER INFO. */
+export type InfoCommand = 'info' | 'clusterInfo';
 
-export type TrafficMetrics = Readonly<Record<(typeof TRAFFIC_METRICS)[number], number>>;
-
-export const APPLICATION_METRICS = ['violations', 'failedRequests'] as const;
+export interface TrafficMetrics {
+  readonly servedPerSecond: number;
+  readonly unservedPercent: number;
+  readonly hitRatePercent: number;
+  readonly missRatePercent: number;
+  readonly evictedKeys: number;
+  readonly staleReads: number;
+}
 
 export interface ApplicationMetrics extends Pick<
   ApplicationSummary,
@@ -68,6 +69,11 @@ export interface RunMetrics extends Harm {
   /** Absent if the run had no open-loop traffic. */
   readonly traffic?: TrafficMetrics;
   readonly application?: ApplicationMetrics;
+  /**
+   * The availability and the metrics that the plan asked for, by name. An unknown value is absent, and an
+   * infinite one is null, as in JSON. The shard files of earlier releases lack this field.
+   */
+  readonly probed?: Readonly<Record<string, number | null>>;
   /** The inputs that had no effect, each with its index in the script and the reason in English. */
   readonly refusals: readonly {
     readonly input: number;

@@ -66,6 +66,8 @@ import type {
 } from '../../model/protocol/SlotReport.ts';
 import type { OwnedSlotRange } from '../../model/protocol/SlotOwnership.ts';
 import type { TerminalCommands } from './clients/terminalRuntime.ts';
+import type { BusSent } from '../../model/protocol/BusTraffic.ts';
+import type { InfoCommand } from '../../model/protocol/Measuring.ts';
 import type { GossipView } from '../../model/protocol/Gossip.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
@@ -248,6 +250,16 @@ export interface Observers {
   earlierWrites(before: EngineWorld, after: EngineWorld): EarlierWrites;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;
+  /** The share of the keys in `before` whose data is gone in `after`, or null if there were no keys. */
+  lostKeyShare(before: EngineWorld, after: EngineWorld): number | null;
+  busSent(world: EngineWorld, node: NodeIndex): BusSent;
+  /** Whether the running cluster nodes agree on the members, the failures and the slots' owners. */
+  haveSameView(world: EngineWorld): boolean;
+  worstLagUs(world: EngineWorld): number;
+  /** The reply of each running server to INFO or CLUSTER INFO. */
+  infoReplies(world: EngineWorld, command: InfoCommand): readonly string[];
+  /** Reports each read of the workload, with null if it is fresh, until the returned function is called. */
+  watchReads(world: EngineWorld, onRead: (stalenessUs: number | null) => void): () => void;
   serviceStatusOf(world: EngineWorld): ServiceStatus;
   supervisorActivity(world: EngineWorld): SupervisorActivity;
   supervisorView(world: EngineWorld): SupervisorView | undefined;

@@ -67,6 +67,12 @@ import { reportSlot } from './observers/browse/reportSlot.ts';
 import { keyColumns } from './observers/browse/keyColumns.ts';
 import { slotDistribution } from './observers/browse/slotDistribution.ts';
 import { listRejectedLogins } from './observers/failover/rejectedLogins.ts';
+import { busSent } from './observers/metrics/busSent.ts';
+import { haveSameView } from './observers/metrics/haveSameView.ts';
+import { infoReplies } from './observers/metrics/infoReplies.ts';
+import { lostKeyShare } from './observers/metrics/lostKeyShare.ts';
+import { watchReads } from './observers/metrics/watchReads.ts';
+import { worstLagUs } from './observers/metrics/worstLagUs.ts';
 import { limitRunningScripts, listRunningScripts } from './scripting/busy.ts';
 import type { World } from './kernel/World.ts';
 import { loadedTerminals, terminalRuntime } from './clients/terminalRuntime.ts';
@@ -126,6 +132,12 @@ export const engineApi: Engine = {
     countWrites: summarizeLedger,
     earlierWrites,
     countLostKeys,
+    busSent,
+    haveSameView,
+    infoReplies,
+    lostKeyShare,
+    watchReads,
+    worstLagUs,
     serviceStatusOf,
     supervisorActivity,
     supervisorView,

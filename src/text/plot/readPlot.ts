@@ -9,7 +9,7 @@ import { listAskedMetrics } from '../../analysis/runs/experiments/factors/listAs
 import { METRICS, type MetricName } from '../../model/formats/questions/metrics.ts';
 import type { Question } from '../../model/formats/questions/Question.ts';
 import { OUTAGE_PARTS } from '../../model/protocol/Measuring.ts';
-import { translateOptional, type T } from '../i18n/translate.ts';
+import type { T } from '../i18n/translate.ts';
 import {
   describeFactor,
   describeLevel,
@@ -19,6 +19,7 @@ import {
 import { describeCase, formatWithUnit } from '../sentences/manyRuns/describeQuestion.ts';
 import { PART_TINTS } from './inks.ts';
 import type { PhasesData, PlotData, PlotPoint } from './PlotData.ts';
+import { metricText } from '../sentences/metrics/metricTexts.ts';
 
 /** Lists what an experiment plots. The list is empty if it has no factors. */
 export function listSweeps(many: ManyRuns): readonly Sweep[] {
@@ -29,7 +30,7 @@ export function listSweeps(many: ManyRuns): readonly Sweep[] {
 
 /** Names a metric without its unit. */
 export function describeMetric(t: T, metric: MetricName): string {
-  return translateOptional(t, `runs.time_${metric}`) || t(`runs.metric_${metric}`);
+  return metricText(t, metric, 'name');
 }
 
 export function readPlot(t: T, question: Question, sweep: Sweep): PlotData {

@@ -16,7 +16,8 @@ import {
 import { areEqual, mapBoth } from './both.ts';
 import { differencesOf, settingLine } from './differences.ts';
 import { faultTexts, haveSameFaults, originsOf } from './pairFaults.ts';
-import { haveTraffic, metricsOf, needNoFault } from '../experiments/planRuns.ts';
+import { metricsOf } from '../experiments/checkMetrics.ts';
+import { haveTraffic, needNoFault } from '../experiments/planRuns.ts';
 
 const PAIR_SEEDS = 100;
 

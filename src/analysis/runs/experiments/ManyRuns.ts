@@ -8,6 +8,7 @@ import type { RequestError } from '../../../model/protocol/messages.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import type { TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { METRICS, type MetricName } from '../../../model/formats/questions/metrics.ts';
+import { listRequestedMetrics } from './checkMetrics.ts';
 import { Omissions } from './Omissions.ts';
 import { linesOfInputs, planRuns, readChoices, type ReadChoice } from './planRuns.ts';
 import type { Question } from '../../../model/formats/questions/Question.ts';
@@ -98,8 +99,9 @@ export class ManyRuns {
    * @returns null when all runs have finished, or an error, for example if the workers were stopped
    */
   play(workers: Workers, onPlayed: () => void, share = WHOLE): Promise<RequestError | null> {
+    const metrics = listRequestedMetrics(this.question);
     return runJobs(workers, this.missing(share), async ({ choice, read, seed }) => {
-      const answer = await workers.measure(planRuns(read, read.cases, seed));
+      const answer = await workers.measure({ ...planRuns(read, read.cases, seed), metrics });
       if (!answer.ok) return answer.error;
       if (this.add({ choice, seed, runs: answer.value })) onPlayed();
       return null;

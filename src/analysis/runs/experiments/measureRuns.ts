@@ -12,6 +12,8 @@ import type { TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { Checker } from '../../../model/formats/validation/Checker.ts';
 import { checkHistory } from '../../../model/formats/validation/checkHistory.ts';
 import { checkInputs } from '../../../model/formats/validation/checkInput.ts';
+import { NAME_CHARS_MAX, PROBED_METRICS_MAX } from '../../../model/formats/questions/Question.ts';
+import { startProbe } from './probes/startProbe.ts';
 import { runMetrics } from './runMetrics.ts';
 import { ConvergenceWatch } from '../trial/ConvergenceWatch.ts';
 import { runTrial } from '../trial/runTrial.ts';
@@ -52,6 +54,9 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
     if (!inputs.ok) return inputs;
     scripts.push(inputs.value);
   }
+  const metrics = check
+    .list(given['metrics'] ?? [], 'metrics', 0, PROBED_METRICS_MAX)
+    .map((name) => check.text(name, 'metrics', NAME_CHARS_MAX));
   if (
     before.some(({ atUs }) => atUs >= faultUs) ||
     scripts.flat().some(({ atUs }) => atUs < faultUs)
@@ -61,7 +66,7 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
       'Shared inputs must come before faultUs, and the inputs of each run must not.',
     );
   if (check.error !== null) return fail(check.error);
-  return ok({ setup, before, faultUs, noticeUs, scripts });
+  return ok({ setup, before, faultUs, noticeUs, scripts, metrics });
 }
 
 function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
@@ -86,9 +91,20 @@ function playScript(
   script: readonly TimedInput[],
 ): RunMetrics {
   const watch = new ConvergenceWatch(sandbox, first, plan, script);
+  const probe = startProbe(sandbox, plan, script);
   const trial = { sandbox, first, script, workload: plan.setup.workload };
-  const { harm, last, refusals } = finish(runTrial(trial, () => watch.runUntilConverged()));
+  const { harm, last, refusals } = finish(
+    runTrial(trial, () => watch.runUntilConverged(probe.sample)),
+  );
+  probe.endWindow();
+  const probed = probe.read(last);
   const finished = needsFinish(last.application) ? finishApplication(sandbox) : undefined;
   const { slowestUs } = watch;
-  return { ...harm, ...runMetrics(plan, { first, last }, finished), slowestUs, refusals };
+  return {
+    ...harm,
+    ...runMetrics(plan, { first, last }, finished),
+    ...probed,
+    slowestUs,
+    refusals,
+  };
 }

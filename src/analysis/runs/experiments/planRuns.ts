@@ -2,7 +2,6 @@
  * Turns an experiment's definition into runs: a setup and timed inputs for each combination of
  * configuration, fault scenario and seed.
  */
-import { needsApplication } from '../../../model/formats/settings/applicationSettings.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../../model/base/random.ts';
 import type { Result } from '../../../model/base/Result.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
@@ -24,12 +23,7 @@ import type { DeploymentSettings } from '../../../model/formats/settings/readSet
 import { withFaultLength } from './faultLength.ts';
 import { checkSiteLatency } from '../../../model/formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
-import {
-  isOfApplication,
-  METRIC_NAMES,
-  needsTraffic,
-  type MetricName,
-} from '../../../model/formats/questions/metrics.ts';
+import { allHave, checkMetrics } from './checkMetrics.ts';
 import { SMALL_SERVER } from '../../../model/protocol/ServerSize.ts';
 
 /** One of the configurations that an experiment compares, after parsing. */
@@ -81,7 +75,7 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     });
     const setups = choices.map(({ setup }) => setup);
     checkSiteLatency(question.settings, question.choices, setups);
-    refuseMissingMetrics(question, metricsOf(choices));
+    checkMetrics(question, choices);
     if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
     return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });
@@ -102,37 +96,12 @@ function checkWaits(setup: RunSetup): void {
 }
 
 export function haveTraffic(choices: readonly Pick<DeploymentSettings, 'setup'>[]): boolean {
-  return choices.every(({ setup: { workload } }) => workload.traffic && workload.clients > 0);
-}
-
-function haveApplication(choices: readonly Pick<DeploymentSettings, 'setup'>[]): boolean {
-  return choices.every(({ setup }) => setup.workload.application);
+  return allHave(choices, 'traffic');
 }
 
 /** Whether these deployments have a result even without a fault. */
 export function needNoFault(choices: readonly Pick<DeploymentSettings, 'setup'>[]): boolean {
-  return haveTraffic(choices) || haveApplication(choices);
-}
-
-/** The metrics that every one of these deployments has. */
-export function metricsOf(
-  choices: readonly Pick<DeploymentSettings, 'setup'>[],
-): readonly MetricName[] {
-  return METRIC_NAMES.filter((name) =>
-    isOfApplication(name) ? haveApplication(choices) : !needsTraffic(name) || haveTraffic(choices),
-  );
-}
-
-function refuseMissingMetrics(
-  { cases, requirements }: Question,
-  present: readonly MetricName[],
-): void {
-  const asked = [...cases.flatMap((one) => one.metrics), ...requirements.map((one) => one.metric)];
-  const name = asked.find((one) => !present.includes(one));
-  if (name === undefined) return;
-  if (isOfApplication(name)) throw needsApplication(name);
-  const text = `The metric ${name} needs clients with traffic in every choice. Add the setting "traffic even".`;
-  throw new InputError('needsTraffic', text, { name });
+  return haveTraffic(choices) || allHave(choices, 'application');
 }
 
 /**

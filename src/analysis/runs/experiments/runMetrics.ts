@@ -23,7 +23,7 @@ export function runMetrics(
   plan: RunPlan,
   run: ObservedRun,
   finished?: Finished,
-): Omit<RunMetrics, keyof Harm | 'slowestUs' | 'refusals'> {
+): Omit<RunMetrics, keyof Harm | 'slowestUs' | 'refusals' | 'probed'> {
   const { first, last } = run;
   const moved = [...last.operators, ...(last.operations ?? [])].findLast(
     ({ transfers }) => transfers.length > 0,

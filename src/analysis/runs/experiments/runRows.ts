@@ -9,7 +9,7 @@ import { OUTAGE_PARTS } from '../../../model/protocol/Measuring.ts';
 import type { Experiment } from './Experiment.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { WorstSearch } from './WorstSearch.ts';
-import { metricsOf } from './planRuns.ts';
+import { listMeasuredMetrics } from './checkMetrics.ts';
 
 type Row = readonly (string | number)[];
 
@@ -21,7 +21,7 @@ type Row = readonly (string | number)[];
  */
 export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   const { choices, cases } = redactQuestion(many.question);
-  const names = metricsOf(many.choices);
+  const names = listMeasuredMetrics(many.question, many.choices);
   const factors = factorsOf(many.question);
   const levelsOf = (choice: number): Row =>
     valuesInChoice(factors, choice).map((value, at) => cellOf(factors[at]?.setting ?? '', value));

@@ -131,10 +131,11 @@ export class ConvergenceWatch {
     };
   }
 
-  /** Checks the run at each whole second. */
-  *runUntilConverged(): Computation<TrialEnd> {
+  /** Checks the run at each whole second, after calling `onSecond`. */
+  *runUntilConverged(onSecond?: () => void): Computation<TrialEnd> {
     for (let second = Math.floor(this.sandbox.nowUs / SECOND_US) + 1; ; second++) {
       yield* this.sandbox.runTo(second * SECOND_US);
+      onSecond?.();
       const ending = this.check();
       if (ending !== null) return ending;
     }

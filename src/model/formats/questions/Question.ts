@@ -63,6 +63,9 @@ export interface Requirement {
 export const CHOICES_MAX = 12;
 export const CASES_MAX = 12;
 export const REQUIREMENTS_MAX = 12;
+/** Maximum number of metrics that one case names. */
+export const CASE_METRICS_MAX = 64;
+export const PROBED_METRICS_MAX = CASES_MAX * CASE_METRICS_MAX + REQUIREMENTS_MAX;
 export const FAULTS_MAX = 500;
 export const SEEDS_MAX = 10_000;
 /** Maximum value of `firstSeed`, chosen so that an experiment's last seed still fits in 32 bits. */

@@ -1,94 +1,47 @@
-/** The metrics that an experiment can report, each in its display unit. */
-import { knownViolations } from '../../protocol/Application.ts';
-import {
-  APPLICATION_METRICS,
-  TRAFFIC_METRICS,
-  type RunMetrics,
-  type TrafficMetrics,
-} from '../../protocol/Measuring.ts';
+/** Looks up the metrics that an experiment can report, and summarizes their values over many runs. */
+import { EXPERIMENT_METRICS } from '../../protocol/metrics/experimentMetrics.table.ts';
+import { probed, type ExperimentMetric } from '../../protocol/metrics/Metric.ts';
+import { fieldOf, isFieldMetric, type FieldMetricName } from './fieldMetrics.ts';
 
-interface Metric {
-  /**
-   * The metric's unit. `runs` means that the result is the number of simulation runs in which the
-   * measured event occurred at least once.
-   */
-  readonly unit: 's' | 'ms' | '%' | 'count' | 'runs';
-  readonly of: (run: RunMetrics) => number;
-}
+type Catalogue = typeof EXPERIMENT_METRICS;
+type Metric = Omit<ExperimentMetric, 'english'>;
 
-/** A run without traffic has no value, and so meets no requirement. */
-function ofTraffic(name: keyof TrafficMetrics): Metric['of'] {
-  return ({ traffic }) => traffic?.[name] ?? NaN;
-}
+/** A metric that has a row in the catalogue. */
+export type CatalogueName = keyof Catalogue;
+export type MetricName = CatalogueName | FieldMetricName;
+export type RequestedMetricName = {
+  [Name in CatalogueName]: Catalogue[Name] extends { isOnRequest: true } ? Name : never;
+}[CatalogueName];
 
-export function needsTraffic(metric: MetricName): boolean {
-  return TRAFFIC_METRICS.some((name) => name === metric);
-}
+export const METRIC_NAMES = Object.keys(EXPERIMENT_METRICS) as readonly CatalogueName[];
 
-export function isOfApplication(metric: MetricName): boolean {
-  return APPLICATION_METRICS.some((name) => name === metric);
+/** The row of a field is made on demand, so that the page's first load lacks the long list of fields. */
+export const METRICS = new Proxy<object>(EXPERIMENT_METRICS, {
+  get: (rows, name) =>
+    typeof name === 'string' && isFieldMetric(name) ? fieldMetric(name) : Reflect.get(rows, name),
+}) as Readonly<Record<MetricName, Metric>>;
+
+function fieldMetric(name: FieldMetricName): Metric {
+  const needs = fieldOf(name).command === 'clusterInfo' ? (['cluster'] as const) : [];
+  return { unit: 'count', needs, isOnRequest: true, of: probed(name) };
 }
 
 /** Whether a metric has no final value in a run whose clients never recover. */
 export function growsUntilRecovery(metric: MetricName): boolean {
-  return ['longestOutageS', 'failedOrBlockedWrites', 'failedCommands', 'failedRequests'].includes(
-    metric,
-  );
+  return METRICS[metric].growsUntilRecovery === true;
 }
-
-/** A rule that was not checked has no value, and so meets no requirement. */
-function violationsOf({ application }: RunMetrics): number {
-  return knownViolations(application) ?? NaN;
-}
-
-export const METRICS = {
-  /**
-   * The client outage in seconds. It is Infinity if clients had not recovered when the run ended.
-   */
-  longestOutageS: { unit: 's', of: (run) => (run.isFailing ? Infinity : run.outageUs / 1e6) },
-  unnecessaryFailovers: { unit: 'runs', of: (run) => run.unnecessaryFailovers },
-  lostWrites: { unit: 'count', of: ({ lost }) => lost },
-  writesAtRisk: { unit: 'count', of: ({ atRisk }) => atRisk },
-  failedOrBlockedWrites: { unit: 'count', of: (run) => run.failedOrBlocked },
-  p99LatencyBeforeMs: { unit: 'ms', of: ({ latencyUs }) => latencyUs / 1e3 },
-  p99LatencyWorstMs: { unit: 'ms', of: ({ slowestUs }) => slowestUs / 1e3 },
-  failedCommands: { unit: 'count', of: ({ errors }) => errors },
-  redirects: { unit: 'count', of: ({ redirects }) => redirects },
-  migrationTimeS: { unit: 's', of: ({ movingUs }) => movingUs / 1e6 },
-  servedPerSecond: { unit: 'count', of: ofTraffic('servedPerSecond') },
-  unservedPercent: { unit: '%', of: ofTraffic('unservedPercent') },
-  hitRatePercent: { unit: '%', of: ofTraffic('hitRatePercent') },
-  missRatePercent: { unit: '%', of: ofTraffic('missRatePercent') },
-  evictedKeys: { unit: 'count', of: ofTraffic('evictedKeys') },
-  staleReads: { unit: 'count', of: ofTraffic('staleReads') },
-  violations: { unit: 'runs', of: violationsOf },
-  failedRequests: { unit: 'count', of: ({ application }) => application?.failedRequests ?? NaN },
-} as const satisfies Readonly<Record<string, Metric>>;
-
-export type MetricName = keyof typeof METRICS;
-export const METRIC_NAMES = Object.keys(METRICS) as readonly MetricName[];
-
-/** The older names of metrics, which stored questions and lessons have. */
-const OLDER_NAMES: Readonly<Record<string, string>> = {
-  longestOutageS: 'outage',
-  unnecessaryFailovers: 'replaced',
-  lostWrites: 'lost',
-  writesAtRisk: 'atRisk',
-  failedOrBlockedWrites: 'unwritten',
-  p99LatencyBeforeMs: 'latency',
-  p99LatencyWorstMs: 'slowest',
-  failedCommands: 'errors',
-  migrationTimeS: 'moving',
-};
 
 /** Content IDs and the fingerprints of shards are computed from these names. */
 export function olderMetricName(metric: string): string {
-  return OLDER_NAMES[metric] ?? metric;
+  const name = METRIC_NAMES.find((one) => one === metric);
+  return (name && METRICS[name].olderName) ?? metric;
 }
 
 /** Returns the metric that has this name or older name, in any case. */
 export function metricNamed(name: string): MetricName | undefined {
   const typed = name.trim().toLowerCase();
+  const ofField = typed.replace(/^clusterinfo\./, 'clusterInfo.');
+  if (isFieldMetric(ofField)) return ofField;
   return METRIC_NAMES.find((one) =>
     [one, olderMetricName(one)].some((known) => known.toLowerCase() === typed),
   );

@@ -19,6 +19,7 @@ import { Aliases } from '../Aliases.ts';
 import { reading, shortened } from '../InputError.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
 import {
+  CASE_METRICS_MAX,
   CASES_MAX,
   CHOICES_MAX,
   REQUIREMENTS_MAX,
@@ -224,7 +225,7 @@ function readCase(check: Checker, value: unknown): Case {
       )
       .map((line) => check.text(line, 'cases.faults', LINE_CHARS_MAX)),
     metrics: check
-      .list(given['metrics'] ?? ['longestOutageS'], metrics, 0, METRIC_NAMES.length)
+      .list(given['metrics'] ?? ['longestOutageS'], metrics, 0, CASE_METRICS_MAX)
       .map((metric) => metricIn(check, metric, metrics)),
   };
 }

@@ -32,7 +32,8 @@ import {
 } from '../../../text/sentences/manyRuns/describeQuestion.ts';
 import { withTypedSettings } from '../../../text/sentences/manyRuns/describeSettings.ts';
 import { textTable } from '../textTable.ts';
-import { metricsOf } from '../../../analysis/runs/experiments/planRuns.ts';
+import { listMeasuredMetrics } from '../../../analysis/runs/experiments/checkMetrics.ts';
+import { metricTitle } from '../../../text/sentences/metrics/metricTexts.ts';
 
 export function englishWords(): T {
   addStrings('en', { runs: english, application, breaking });
@@ -45,7 +46,7 @@ export function answerText(experiment: Experiment): string {
   const { metrics, cases } = metricRows(t, many);
   const tables = cases.map(({ name, choices }) =>
     textTable([
-      [name, ...metrics.map((metric) => t(`runs.metric_${metric}`))],
+      [name, ...metrics.map((metric) => metricTitle(t, metric))],
       ...choices.map((choice) => [`  ${choice.name}`, ...choice.cells.map(withRange)]),
     ]),
   );
@@ -77,7 +78,7 @@ function worstText(t: T, { findings, cures, tried }: WorstSearch): string {
     formatDistributionInline(t, 'writesAtRisk', atRisk),
   ];
   return textTable([
-    [t('runs.worstTitle', { tried }), t('runs.metric_lostWrites'), t('runs.metric_writesAtRisk')],
+    [t('runs.worstTitle', { tried }), t('runs.name_lostWrites'), t('runs.name_writesAtRisk')],
     ...(findings ?? []).map((finding) => [
       `  ${describeSequence(t, finding.row)}`,
       ...cells(finding),
@@ -112,7 +113,7 @@ export function answerJson(
   const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);
   const { cases, seeds, firstSeed } = shown;
-  const metrics = metricsOf(many.choices);
+  const metrics = listMeasuredMetrics(many.question, many.choices);
   const factors = factorsOf(many.question).length > 0 ? shown.factors : undefined;
   const choices = shown.choices.map((settings, choice) => ({
     settings,

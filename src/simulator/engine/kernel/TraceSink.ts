@@ -43,6 +43,11 @@ export interface TraceSink {
   onPrompt?: (terminal: number) => void;
   /** Called when the clients of a shard succeed again. */
   onServed?: (served: ServedAgain) => void;
+  /**
+   * Called for each read of the workload. `staleWrite` is null if the read is fresh. Otherwise it is the
+   * sequence number of the write whose value the read returned, or 0 for a missing key.
+   */
+  onRead?: ((key: number, staleWrite: number | null) => void) | undefined;
   /** Present while messages are being recorded. */
   reads?: ReadObserver | undefined;
   /** The rejected features that other servers have, by subject. Absent if they are not collected. */

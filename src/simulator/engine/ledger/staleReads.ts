@@ -70,14 +70,27 @@ export function checkRead(
   endpoint: number,
 ): void {
   const { ledger } = world;
-  if (expected === 0 || (value === null && mayBeGone(ledger, key, expected))) return;
-  const write = value === null ? 0 : writeOfValue(ledger, key, value);
-  if (!isOlder(ledger, write, expected) || ledger.keys.get(key, KeyField.acked) === 0) return;
+  const write = findStaleWrite(ledger, key, expected, value);
+  world.trace.onRead?.(key, write);
+  if (write === null) return;
   const server = world.servers[nodeAt(world, endpoint)];
   ledger.staleReads++;
   if (!server) return;
   countEvent(world, server, 'staleReads');
   currentMeter(world, server).lastStaleRead = { key: keyText(key), got: write, missed: expected };
+}
+
+/** The write whose value a stale read returned, which is 0 for a missing key. Null if the read is fresh. */
+function findStaleWrite(
+  ledger: Ledger,
+  key: number,
+  expected: number,
+  value: string | null,
+): number | null {
+  if (expected === 0 || (value === null && mayBeGone(ledger, key, expected))) return null;
+  const write = value === null ? 0 : writeOfValue(ledger, key, value);
+  const isStale = isOlder(ledger, write, expected) && ledger.keys.get(key, KeyField.acked) !== 0;
+  return isStale ? write : null;
 }
 
 function isUnreplicated(

@@ -36,7 +36,7 @@ function keyCount({ keyspace }: ServerState): number {
   return keyspace.databases.reduce((sum, { size }) => sum + size, 0);
 }
 
-function servingServers(world: World): readonly ServerState[] {
+export function servingServers(world: World): readonly ServerState[] {
   const { anySlot, byOwner } = new ServingNodes(world, new Ownership(world));
   const nodes = new Set([...anySlot, ...[...byOwner.values()].flat()]);
   return [...nodes].flatMap((node) => world.servers[node] ?? []);

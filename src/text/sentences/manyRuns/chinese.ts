@@ -1,4 +1,6 @@
 import type { Translated } from '../../i18n/Translated.ts';
+import { CHINESE_METRICS } from '../metrics/chinese.table.ts';
+import { experimentStrings } from '../metrics/experimentStrings.ts';
 import type { english } from './english.ts';
 import { factorsChinese } from './factorsChinese.ts';
 import { plotChinese } from './plotChinese.ts';
@@ -57,6 +59,13 @@ export const chinese: Translated<typeof english> = {
   quoted: '“{{label}}”',
   ...settingsChinese,
   ...factorsChinese,
+  ...experimentStrings(Object.entries(CHINESE_METRICS)),
+  titleIn_s: '{{name}}（秒）',
+  titleIn_ms: '{{name}}（毫秒）',
+  titleIn_percent: '{{name}}（%）',
+  field_name: '{{command}} 中的 {{field}}',
+  field_noun: '{{field}} 的平均值',
+  field_event: '{{field}} 大于 0 的情况',
   replicas_zero: '没有从节点',
   replicas_other: '{{count}} 个从节点',
   takeOpenRun: '改用当前模拟的部署',
@@ -151,25 +160,6 @@ export const chinese: Translated<typeof english> = {
   caseSplitClients: '网络分区持续不恢复，且两侧都有客户端',
   caseNoFault: '没有故障',
 
-  metric_longestOutageS: '最长中断时间（秒）',
-  metric_unnecessaryFailovers: '被替换的存活主节点',
-  metric_lostWrites: '丢失的已确认写入',
-  metric_writesAtRisk: '有风险的已确认写入',
-  metric_failedOrBlockedWrites: '失败或被阻塞的写入',
-  metric_p99LatencyBeforeMs: '故障前的 p99 延迟（毫秒）',
-  metric_p99LatencyWorstMs: 'p99 延迟峰值（毫秒）',
-  metric_failedCommands: '客户端错误数',
-  metric_redirects: '重定向',
-  metric_servedPerSecond: '每秒成功的请求',
-  metric_unservedPercent: '未成功的请求（%）',
-  metric_hitRatePercent: '命中率（%）',
-  metric_missRatePercent: '未命中率（%）',
-  metric_evictedKeys: '被淘汰的键',
-  metric_violations: '违反规则',
-  metric_failedRequests: '失败的请求数',
-  metric_staleReads: '读到旧数据的次数',
-  metric_migrationTimeS: '槽迁移耗时（秒）',
-
   holds_other: '{{choices}}：满足全部要求，每种情形模拟 {{runs}} 次。',
   holdsAll_other: '已满足全部要求，每种情形模拟 {{runs}} 次。',
   holdsNone: '没有哪个选项满足全部要求。',
@@ -214,10 +204,6 @@ export const chinese: Translated<typeof english> = {
   and: '；',
   or: ' 或 ',
 
-  time_longestOutageS: '最长中断时间',
-  time_p99LatencyBeforeMs: '故障前的 p99 延迟',
-  time_p99LatencyWorstMs: 'p99 延迟峰值',
-  time_migrationTimeS: '槽迁移耗时',
   basis: '基准部署（应用各选项之前）：{{deployment}}。',
   basisDirectives: '配置项：{{directives}}；其余为服务器的默认值。',
   basisNearest: '{{given}} 按最接近的受支持版本 {{server}} 进行模拟。',
@@ -333,6 +319,9 @@ export const chinese: Translated<typeof english> = {
   error_needsApplication: '{{name}} 需要应用。请先选择一个，例如使用设置“application sale-decr”。',
   error_needsTraffic:
     '指标 {{name}} 要求每个选项的客户端都使用流量模式。请添加设置“traffic even”。',
+  error_metricNeedsCluster: '指标 {{name}} 要求每个选项都使用集群模式。请添加设置“mode cluster”。',
+  error_noInfoField: '{{command}} 没有名为“{{field}}”的数值字段。',
+  error_nearInfoField: '{{command}} 没有名为“{{field}}”的数值字段。你要找的是 {{nearest}} 吗？',
   error_workloadOrder: '“{{line}}”的顺序有误。请按时间顺序列出对客户端的修改。',
   error_tooManyRuns: '这个问题需要模拟 {{runs}} 次，超过了 {{max}} 次的上限。',
   error_noWorker: '本页面无法启动后台线程。',

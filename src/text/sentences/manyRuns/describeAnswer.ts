@@ -29,6 +29,7 @@ import {
   quoteChoice,
 } from './describeQuestion.ts';
 import { describeUnrecovered, withUnfinished } from './describeUnfinished.ts';
+import { metricText, metricTitle } from '../metrics/metricTexts.ts';
 
 interface ReportedMetric {
   readonly inCase: number;
@@ -188,7 +189,7 @@ function describeViolation(t: T, result: RequirementResult): string {
   if (metric === 'violations' && bound < 1) return t('runs.broken_violations');
   if (metric === 'lostWrites')
     return t(bound < 1 ? 'runs.broken_lostAny' : 'runs.broken_lost', { bound });
-  return t('runs.brokenOther', { metric: t(`runs.metric_${metric}`), bound });
+  return t('runs.brokenOther', { metric: metricTitle(t, metric), bound });
 }
 
 /** Describes one metric of one fault scenario for the given configurations. */
@@ -216,22 +217,12 @@ function describeMedians(
     });
   });
   return t(isByRuns ? 'runs.answerRuns' : 'runs.told', {
-    metric: isTime(metric) ? t(`runs.time_${metric}`) : t(`runs.metric_${metric}`),
+    metric: metricText(t, metric, 'name'),
     case: describeCase(t, question.cases[inCase], question),
     runs,
     count: runs,
     medians: medians.join(t('runs.and')),
   });
-}
-
-/**
- * Whether a metric is a duration. A chart shows a duration's unit in its title, while a sentence
- * puts the unit after the number.
- */
-function isTime(
-  metric: MetricName,
-): metric is 'longestOutageS' | 'p99LatencyBeforeMs' | 'p99LatencyWorstMs' | 'migrationTimeS' {
-  return METRICS[metric].unit === 's' || METRICS[metric].unit === 'ms';
 }
 
 function describeWorst(t: T, { findings, tried }: WorstSearch): string {

@@ -23,6 +23,7 @@ import {
 import { formatWithUnit } from './describeQuestion.ts';
 import { capitalized } from './describeSettings.ts';
 import { withUnfinished } from './describeUnfinished.ts';
+import { metricText } from '../metrics/metricTexts.ts';
 
 /** Returns the headline, and then the further sentences. */
 export function describeFindings(t: T, sweep: Sweep): readonly string[] {
@@ -42,7 +43,7 @@ export function describeEffects(t: T, sweep: Sweep): readonly string[] {
 
 function describeEffect(t: T, name: MetricName, finding: FactorFinding): string {
   const { factor, effect, distributions } = finding;
-  const subject = { factor: nameFactor(t, factor.setting), metric: t(`runs.noun_${name}`) };
+  const subject = { factor: nameFactor(t, factor.setting), metric: metricText(t, name, 'noun') };
   if (effect.kind === 'slope') return describeSlope(t, name, finding, effect.slope);
   if (effect.kind === 'typical')
     return t('runs.finding_typical', { ...subject, percent: Math.ceil(100 * effect.unseenShare) });
@@ -53,7 +54,7 @@ function describeEffect(t: T, name: MetricName, finding: FactorFinding): string 
   const isRising = effect.from < effect.to;
   if (effect.kind === 'threshold') {
     const { some = 0, runs = 0 } = distributions[effect.to] ?? {};
-    const params = { ...subject, event: t(`runs.event_${name}`), from, to, some, runs };
+    const params = { ...subject, event: metricText(t, name, 'event'), from, to, some, runs };
     return t(isRising ? 'runs.finding_above' : 'runs.finding_below', params);
   }
   const [low, high] = [effect.from, effect.to].map((at) =>
@@ -75,7 +76,7 @@ function describeSlope(t: T, name: MetricName, { factor }: FactorFinding, slope:
   const step = unitUs === null ? Math.max(1, power) : Math.min(power, SECOND_US / unitUs);
   const params = {
     factor: (unitUs === null ? nameFactor : nameDuration)(t, setting),
-    metric: t(`runs.noun_${name}`),
+    metric: metricText(t, name, 'noun'),
     step: formatAmount(setting, step),
     amount: formatChange(name, Math.abs(slope) * step),
   };

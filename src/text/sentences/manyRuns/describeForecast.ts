@@ -6,6 +6,7 @@ import {
 import type { Question } from '../../../model/formats/questions/Question.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeCase, describeChoice } from './describeQuestion.ts';
+import { metricTitle } from '../metrics/metricTexts.ts';
 
 /**
  * Describes how certain the verdict of an unfinished experiment is. While the verdict is undecided,
@@ -26,7 +27,7 @@ export function describeForecast(t: T, question: Question, forecast: Forecast): 
       least,
       most,
       allowed,
-      metric: t(`runs.metric_${result.metric}`),
+      metric: metricTitle(t, result.metric),
       case: describeCase(t, question.cases[result.case], question),
     });
   });

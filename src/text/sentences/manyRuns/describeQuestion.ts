@@ -138,9 +138,11 @@ function setsFaultLength({ settings, choices }: Question): boolean {
 function formatValue(t: T, metric: MetricName, value: number): string {
   if (!Number.isFinite(value)) return t(Number.isNaN(value) ? 'runs.unknown' : 'runs.never');
   const { unit } = METRICS[metric];
-  if (value === 0 || value >= 100 || unit === 'count' || unit === 'runs')
-    return formatInteger(value);
+  const isCount = (unit === 'count' || unit === 'runs') && Number.isInteger(value);
+  if (value === 0 || value >= 100 || isCount) return formatInteger(value);
   if (unit === '%' && value < 0.01) return value.toPrecision(1);
+  // Near 100 %, two digits of the remainder tell 99.95 % from 99.9990 %.
+  if (unit === '%' && value > 99) return value.toFixed(1 - Math.floor(Math.log10(100 - value)));
   return value.toFixed(value < 1 ? 2 : 1);
 }
 

@@ -4,6 +4,7 @@ import { growsUntilRecovery, type MetricName } from '../../../model/formats/ques
 import type { T } from '../../i18n/translate.ts';
 import { describeCondition } from './describeQuestion.ts';
 import { capitalized } from './describeSettings.ts';
+import { metricText } from '../metrics/metricTexts.ts';
 
 /** The runs of one choice in one case. */
 export interface ChoiceRuns {
@@ -26,7 +27,9 @@ export function withUnfinished(
   if (unrecovered.length === 0 || !growsUntilRecovery(metric))
     return [...sentences, ...unrecovered];
   const isCounted = metric !== 'longestOutageS';
-  const note = isCounted ? [t('runs.unrecoveredCount', { metric: t(`runs.noun_${metric}`) })] : [];
+  const note = isCounted
+    ? [t('runs.unrecoveredCount', { metric: metricText(t, metric, 'noun') })]
+    : [];
   return [...unrecovered, ...note, ...sentences];
 }
 

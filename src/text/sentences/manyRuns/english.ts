@@ -1,3 +1,5 @@
+import { EXPERIMENT_METRICS } from '../../../model/protocol/metrics/experimentMetrics.table.ts';
+import { experimentStrings } from '../metrics/experimentStrings.ts';
 import { factorsEnglish } from './factorsEnglish.ts';
 import { plotEnglish } from './plotEnglish.ts';
 import { settingsEnglish } from './settingsEnglish.ts';
@@ -61,6 +63,15 @@ export const english = {
   quoted: '“{{label}}”',
   ...settingsEnglish,
   ...factorsEnglish,
+  ...experimentStrings(
+    Object.entries(EXPERIMENT_METRICS).map(([name, row]) => [name, row.english]),
+  ),
+  titleIn_s: '{{name}} (s)',
+  titleIn_ms: '{{name}} (ms)',
+  titleIn_percent: '{{name}} (%)',
+  field_name: '{{field}} in {{command}}',
+  field_noun: 'the mean of {{field}}',
+  field_event: '{{field}} above 0',
   replicas_zero: 'no replicas',
   replicas_one: '{{count}} replica',
   replicas_other: '{{count}} replicas',
@@ -158,25 +169,6 @@ export const english = {
   caseSplitClients: 'the network stays partitioned, with clients on both sides',
   caseNoFault: 'there is no fault',
 
-  metric_longestOutageS: 'Longest outage (s)',
-  metric_unnecessaryFailovers: 'Running masters replaced',
-  metric_lostWrites: 'Acknowledged writes lost',
-  metric_writesAtRisk: 'Acknowledged writes at risk',
-  metric_failedOrBlockedWrites: 'Failed or blocked writes',
-  metric_p99LatencyBeforeMs: 'p99 latency before the fault (ms)',
-  metric_p99LatencyWorstMs: 'Peak p99 latency (ms)',
-  metric_failedCommands: 'Client errors',
-  metric_redirects: 'Redirects',
-  metric_servedPerSecond: 'Requests served per second',
-  metric_unservedPercent: 'Requests not served (%)',
-  metric_hitRatePercent: 'Hit rate (%)',
-  metric_missRatePercent: 'Miss rate (%)',
-  metric_evictedKeys: 'Evicted keys',
-  metric_violations: 'Violations',
-  metric_failedRequests: 'Failed requests',
-  metric_staleReads: 'Stale reads',
-  metric_migrationTimeS: 'Slot migration time (s)',
-
   holds_one: '{{choices}} meets every requirement in {{runs}} run of each case.',
   holds_other: '{{choices}} meets every requirement in {{runs}} runs of each case.',
   holdsAll_one: 'Every requirement is met ({{runs}} run per case).',
@@ -233,10 +225,6 @@ export const english = {
   and: '; ',
   or: ' or ',
 
-  time_longestOutageS: 'Longest outage',
-  time_p99LatencyBeforeMs: 'p99 latency before the fault',
-  time_p99LatencyWorstMs: 'Peak p99 latency',
-  time_migrationTimeS: 'Slot migration time',
   basis: 'Baseline deployment, before any choice is applied: {{deployment}}.',
   basisDirectives: 'Directives: {{directives}}. All others use the server’s defaults.',
   basisNearest: '{{given}} is simulated as {{server}}, the nearest supported version.',
@@ -361,6 +349,10 @@ export const english = {
     '{{name}} needs an application. Choose one first, as with the setting “application sale-decr”.',
   error_needsTraffic:
     'The metric {{name}} needs clients with traffic in every choice. Add the setting “traffic even”.',
+  error_metricNeedsCluster:
+    'The metric {{name}} needs Cluster in every choice. Add the setting “mode cluster”.',
+  error_noInfoField: '{{command}} has no numeric field “{{field}}”.',
+  error_nearInfoField: '{{command}} has no numeric field “{{field}}”. Did you mean {{nearest}}?',
   error_workloadOrder:
     '“{{line}}” is out of order. List the changes to the clients in the order of their times.',
   error_tooManyRuns: 'This question needs {{runs}} runs, but the limit is {{max}}.',

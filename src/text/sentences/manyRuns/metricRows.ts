@@ -2,10 +2,10 @@
  * Tabulates every metric for every fault scenario and configuration, for the page and the command
  * line.
  */
-import { metricsOf } from '../../../analysis/runs/experiments/planRuns.ts';
+import { listMeasuredMetrics } from '../../../analysis/runs/experiments/checkMetrics.ts';
 import type { T } from '../../i18n/translate.ts';
 import {
-  isOfApplication,
+  METRICS,
   distributionOf,
   type MetricName,
 } from '../../../model/formats/questions/metrics.ts';
@@ -39,8 +39,11 @@ export function metricRows(t: T, many: ManyRuns): MetricRows {
     ...question.cases.flatMap((one) => one.metrics),
     ...question.requirements.map(({ metric }) => metric),
   ];
-  const metrics = metricsOf(many.choices).filter(
-    (metric) => ALWAYS.includes(metric) || isOfApplication(metric) || asked.includes(metric),
+  const metrics = listMeasuredMetrics(question, many.choices).filter(
+    (metric) =>
+      ALWAYS.includes(metric) ||
+      METRICS[metric].needs?.includes('application') ||
+      asked.includes(metric),
   );
   const deployed = deployedBy(question);
   const cases = question.cases.map((one, inCase) => ({

@@ -1,5 +1,5 @@
 /** Gives a question the light workload only while its results do not depend on the workload. */
-import type { MetricName } from '../../../../model/formats/questions/metrics.ts';
+import { METRICS } from '../../../../model/formats/questions/metrics.ts';
 import type { Question } from '../../../../model/formats/questions/Question.ts';
 import { splitSettings } from '../../../../model/formats/settings/Setting.ts';
 import { WORKLOAD_SETTINGS } from '../../../../model/formats/settings/workloadSettings.ts';
@@ -7,7 +7,6 @@ import { deployedBy, sampleClients } from '../builtInQuestions.ts';
 import { lightWorkload } from '../lightWorkload.ts';
 import { listAskedMetrics } from './listAskedMetrics.ts';
 
-const LIGHT_METRICS: ReadonlySet<MetricName> = new Set(['longestOutageS', 'unnecessaryFailovers']);
 /** These settings matter only under load. */
 const OF_CAPACITY = /^(?:bandwidth|server-size|maxmemory|repl-backlog|client-output-buffer-limit)/;
 /** The settings that `lightWorkload` and `sampleClients` write. */
@@ -26,7 +25,7 @@ export function canUseLightWorkload(question: Question): boolean {
     worst === 0 &&
     !changesWorkload &&
     !hasLoadFault &&
-    metrics.every((metric) => LIGHT_METRICS.has(metric))
+    metrics.every((metric) => METRICS[metric].isLight)
   );
 }
 

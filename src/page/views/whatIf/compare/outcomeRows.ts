@@ -68,9 +68,9 @@ export function outcomeRows(t: T, sides: Both<ComparedSide>): readonly OutcomeRo
     row(t('compare.hitRate'), 'plain', hitRateCell),
   ];
   const applicationRows = [
-    row(t('runs.metric_violations'), 'main', (side) => violationsCell(t, side)),
+    row(t('runs.name_violations'), 'main', (side) => violationsCell(t, side)),
     row(t('compare.checkedRecords'), 'plain', (side) => requestCell(side, 'checked')),
-    row(t('runs.metric_failedRequests'), 'plain', (side) => requestCell(side, 'failed')),
+    row(t('runs.name_failedRequests'), 'plain', (side) => requestCell(side, 'failed')),
   ];
   return [
     ...(sides.some(({ summary }) => summary.application) ? applicationRows : []),

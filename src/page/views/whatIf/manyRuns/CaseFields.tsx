@@ -17,6 +17,7 @@ import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { useSession, useWorkspace } from '../../../store/session/context.ts';
+import { metricTitle } from '../../../../text/sentences/metrics/metricTexts.ts';
 
 const EXAMPLES = [
   '0 kill A',
@@ -183,7 +184,7 @@ function CaseEditor({
                 })
               }
             />
-            {t(`runs.metric_${metric}`)}
+            {metricTitle(t, metric)}
           </label>
         ))}
       </details>

@@ -26,6 +26,7 @@ import {
 import { PickedRun } from './PickedRun.tsx';
 import { TimeAxis } from '../../shared/chart/TimeAxis.tsx';
 import { useWorkspace } from '../../../store/session/context.ts';
+import { metricTitle } from '../../../../text/sentences/metrics/metricTexts.ts';
 
 interface ChartProps {
   readonly many: ManyRuns;
@@ -65,7 +66,7 @@ export function MetricChart({ many, inCase, metric, caption }: ChartProps) {
     hasBeyond: all.includes(Infinity),
   };
   const caseText = describeCase(t, question.cases[inCase], question);
-  const title = t('runs.chartTitle', { metric: t(`runs.metric_${metric}`), case: caseText });
+  const title = t('runs.chartTitle', { metric: metricTitle(t, metric), case: caseText });
   return (
     <figure ref={chart} className={styles.chart} aria-label={title}>
       <figcaption>

@@ -2,6 +2,7 @@ import { useT } from '../../shared/language/useT.ts';
 import type { ManyRuns } from '../../../../analysis/runs/experiments/ManyRuns.ts';
 import styles from './Answer.module.css';
 import { metricRows } from '../../../../text/sentences/manyRuns/metricRows.ts';
+import { metricTitle } from '../../../../text/sentences/metrics/metricTexts.ts';
 
 /** A table of each configuration's metrics in every fault scenario. */
 export function MetricTable({ many }: { readonly many: ManyRuns }) {
@@ -19,7 +20,7 @@ export function MetricTable({ many }: { readonly many: ManyRuns }) {
               {metrics.map((metric) => (
                 <th key={metric} scope="col" colSpan={2}>
                   <span className={inCase > 0 ? 'visually-hidden' : undefined}>
-                    {t(`runs.metric_${metric}`)}
+                    {metricTitle(t, metric)}
                   </span>
                 </th>
               ))}

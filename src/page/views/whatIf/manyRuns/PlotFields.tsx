@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { deployedBy } from '../../../../analysis/runs/experiments/builtInQuestions.ts';
 import { defaultCases } from '../../../../analysis/runs/experiments/defaultCases.ts';
 import { withFirstCase } from '../../../../analysis/runs/experiments/factors/offeredFactors.ts';
-import { metricsOf } from '../../../../analysis/runs/experiments/planRuns.ts';
+import { metricsOf } from '../../../../analysis/runs/experiments/checkMetrics.ts';
 import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import type { MetricName } from '../../../../model/formats/questions/metrics.ts';
 import { runCount, RUNS_MAX } from '../../../../model/formats/questions/Question.ts';

@@ -10,6 +10,7 @@ import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { useWorkspace } from '../../../store/session/context.ts';
+import { metricTitle } from '../../../../text/sentences/metrics/metricTexts.ts';
 
 /** A requirement is an upper limit, so the form offers the complements of these metrics. */
 const HIGHER_IS_BETTER: ReadonlySet<MetricName> = new Set(['servedPerSecond', 'hitRatePercent']);
@@ -80,7 +81,7 @@ function RequirementField({ name, demand, caseNames, onChange }: RequirementFiel
           {METRIC_NAMES.filter((one) => one === demand.metric || !HIGHER_IS_BETTER.has(one)).map(
             (metric) => (
               <option key={metric} value={metric}>
-                {t(`runs.metric_${metric}`)}
+                {metricTitle(t, metric)}
               </option>
             ),
           )}

@@ -1,0 +1,39 @@
+import { SECOND_US } from '../../../../model/base/timeUnits.ts';
+import type { Outage } from '../../../../model/protocol/Availability.ts';
+import type { Meter, ProbedRun } from './Meter.ts';
+
+type Period = Pick<Outage, 'fromUs' | 'toUs'>;
+
+/** A run keeps only about a thousand outages, so the meter collects the finished ones at this interval. */
+const COLLECT_US = 120 * SECOND_US;
+
+/** Measures the share of the time that is outside the outages of all shards. */
+export function availabilityMeter({ sandbox }: ProbedRun): Meter {
+  const { engine, world, nowUs: startUs } = sandbox;
+  const listOutages = (): readonly Outage[] => engine.observers.availability(world).outages;
+  let finished: readonly Period[] = [];
+  let collectedUs = startUs;
+  return {
+    sample() {
+      if (world.nowUs < collectedUs + COLLECT_US) return;
+      collectedUs = world.nowUs;
+      finished = unionOf([...finished, ...listOutages().filter(({ isOver }) => isOver)]);
+    },
+    endWindow() {
+      const downUs = unionOf([...finished, ...listOutages()])
+        .map(({ fromUs, toUs }) => Math.max(0, toUs - Math.max(fromUs, startUs)))
+        .reduce((sum, us) => sum + us, 0);
+      return { availabilityPercent: 100 * (1 - downUs / (world.nowUs - startUs)) };
+    },
+  };
+}
+
+function unionOf(periods: readonly Period[]): readonly Period[] {
+  const union: { readonly fromUs: number; toUs: number }[] = [];
+  for (const { fromUs, toUs } of periods.toSorted((a, b) => a.fromUs - b.fromUs)) {
+    const last = union.at(-1);
+    if (last === undefined || last.toUs < fromUs) union.push({ fromUs, toUs });
+    else last.toUs = Math.max(last.toUs, toUs);
+  }
+  return union;
+}
