@@ -36,7 +36,9 @@ await serveSteps({
       for (const [at, { metric, atMost, case: inCase }] of question.requirements.entries()) {
         const run = must(runs.value[inCase ?? 0], 'every case has a run');
         const outage = run.isFailing ? Infinity : run.outageUs / 1e6;
-        if ((metric === 'longestOutageS' ? outage : run.unnecessaryFailovers) <= atMost)
+        if (
+          (metric === 'longestOutageS' ? outage : run.unnecessaryFailovers) <= (atMost ?? Infinity)
+        )
           counts[at] = (counts[at] ?? 0) + 1;
       }
     }),

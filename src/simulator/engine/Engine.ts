@@ -240,6 +240,8 @@ export interface Observers {
   redactCommand(world: EngineWorld, command: TypedCommand): TypedCommand;
   momentScene(world: EngineWorld): MomentScene;
   availability(world: EngineWorld): Availability;
+  /** Whether the run has had so many outages that it may soon drop the shortest. */
+  mayDropOutages(world: EngineWorld): boolean;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;
   sentinelViews(world: EngineWorld): RunSummary['sentinels'];

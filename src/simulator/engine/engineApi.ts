@@ -75,6 +75,7 @@ import { watchReads } from './observers/metrics/watchReads.ts';
 import { worstLagUs } from './observers/metrics/worstLagUs.ts';
 import { limitRunningScripts, listRunningScripts } from './scripting/busy.ts';
 import type { World } from './kernel/World.ts';
+import { isNearlyFull } from './clients/outages.ts';
 import { loadedTerminals, terminalRuntime } from './clients/terminalRuntime.ts';
 
 // The implementation of `Engine`. Its methods declare the opaque `EngineWorld` type and must be
@@ -129,6 +130,7 @@ export const engineApi: Engine = {
     rejectedLogins: listRejectedLogins,
     runningScripts: listRunningScripts,
     slotCountOf,
+    mayDropOutages: (world: World) => isNearlyFull(world.availability),
     countWrites: summarizeLedger,
     earlierWrites,
     countLostKeys,

@@ -6,7 +6,6 @@ import type { TraceKind } from '../../../src/model/protocol/Trace.ts';
 import type { TimedInput } from '../../../src/model/protocol/WorldInput.ts';
 import { metricText } from '../../../src/page/site/figure/figureText.ts';
 import type { PlayedStep } from '../../../tools/build/site/playFigure.ts';
-import { metricText } from '../../../src/text/sentences/metrics/metricTexts.ts';
 
 type Measure = (steps: readonly PlayedStep[], inputs: readonly TimedInput[]) => unknown;
 

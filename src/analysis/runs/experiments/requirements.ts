@@ -76,13 +76,21 @@ export function allowedViolations({ percent }: Requirement, runs: number): numbe
   return runs - Math.ceil((percent * runs) / 100);
 }
 
+/** An unknown value, which is NaN, is within no limits. */
+export function isWithinLimits(
+  { atLeast = -Infinity, atMost = Infinity }: Requirement,
+  value: number,
+): boolean {
+  return value >= atLeast && value <= atMost;
+}
+
 function evaluate(
   requirement: Requirement & Pick<RequirementResult, 'case'>,
   runs: readonly RunMetrics[],
 ): RequirementResult {
-  const { metric, atMost } = requirement;
+  const { metric } = requirement;
   const valueOf = METRICS[metric].of;
-  const bounded = runs.filter((run) => valueOf(run) <= atMost);
+  const bounded = runs.filter((run) => isWithinLimits(requirement, valueOf(run)));
   const atRiskRuns =
     metric === 'lostWrites' ? bounded.filter(({ atRisk }) => atRisk > 0).length : 0;
   const within = bounded.length - atRiskRuns;

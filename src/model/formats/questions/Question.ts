@@ -53,7 +53,9 @@ export interface Case {
 /** A requirement (SLO), such as "writes resume within 10 s in 95 % of runs". */
 export interface Requirement {
   readonly metric: MetricName;
-  readonly atMost: number;
+  /** The limits of the metric. At least one is present. */
+  readonly atLeast?: number;
+  readonly atMost?: number;
   /** Percentage of runs that must meet the limit, from 1 to 100. */
   readonly percent: number;
   /** Index of the fault scenario that the requirement applies to, or null for every scenario. */

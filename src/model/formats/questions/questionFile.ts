@@ -233,17 +233,35 @@ function readCase(check: Checker, value: unknown): Case {
 /** @param list the name of the list of requirements in this file */
 function readRequirement(check: Checker, value: unknown, list: string, cases: number): Requirement {
   const written = check.record(value, list);
-  const given = knownFields(check, written, ['metric', 'atMost', 'percent', 'case']);
+  const given = knownFields(check, written, ['metric', 'atLeast', 'atMost', 'percent', 'case']);
   const { percent = 100, case: inCase = null } = given;
-  const atMost = numberIn(given['atMost']);
-  const isBound = typeof atMost === 'number' && Number.isFinite(atMost) && atMost >= 0;
-  if (!isBound) check.refuse('badBound', `${list}.atMost must be a number, 0 or more.`);
+  const limits = readLimits(check, given, list);
   return {
     metric: metricIn(check, given['metric'], `${list}.${ALIASES.writtenIn(written, 'figure')}`),
-    atMost: isBound ? atMost : 0,
+    ...limits,
     percent: check.whole(numberIn(percent), `${list}.percent`, 1, 100),
     case: inCase === null ? null : check.whole(numberIn(inCase), `${list}.case`, 0, cases - 1),
   };
+}
+
+function readLimits(
+  check: Checker,
+  given: Fields,
+  list: string,
+): Pick<Requirement, 'atLeast' | 'atMost'> {
+  const limits: { atLeast?: number; atMost?: number } = {};
+  for (const name of ['atLeast', 'atMost'] as const) {
+    const limit = numberIn(given[name]);
+    if (typeof limit === 'number' && Number.isFinite(limit) && limit >= 0) limits[name] = limit;
+    else if (name in given)
+      check.refuse('badBound', `${list}.${name} must be a number, 0 or more.`);
+  }
+  const { atLeast = 0, atMost = Infinity } = limits;
+  if (Object.keys(limits).length === 0)
+    check.refuse('badBound', `${list}.atMost or ${list}.atLeast is missing.`);
+  if (atLeast > atMost)
+    check.refuse('badBound', `${list}.atLeast must not be greater than atMost.`);
+  return limits;
 }
 
 /** Accepts a quoted number. Any other value is passed through for the caller to reject. */

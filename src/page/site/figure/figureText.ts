@@ -4,7 +4,6 @@ import type { LessonState } from '../../../content/lessons/LessonState.ts';
 import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { formatMetric } from '../../views/shared/labels/useLocalized.ts';
 import type { SiteLanguage } from '../words.ts';
-import { metricText } from '../../../text/sentences/metrics/metricTexts.ts';
 
 /** A number stays on one line with its unit. */
 const unbroken: FormatMetric = (value, unit) => formatMetric(value, unit).replaceAll(' ', '\u00a0');

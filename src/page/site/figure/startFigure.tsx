@@ -24,7 +24,6 @@ import { LiveDiagram } from './LiveDiagram.tsx';
 import { LiveMesh } from './LiveMesh.tsx';
 import { prepareCards } from './prepareCards.ts';
 import { SessionContext } from '../../store/session/context.ts';
-import { metricText } from '../../../text/sentences/metrics/metricTexts.ts';
 
 /** Below the first width, a figure has the layout for a phone, up to the second. Both match figure.css. */
 const WIDE_PX = 720;

@@ -108,10 +108,19 @@ function isShortDelay({ fromUs, toUs, periods }: Run): boolean {
   return refusals.reduce((sum, one) => sum + one.toUs - one.fromUs, 0) < HANDOVER_US;
 }
 
+function limitOf({ shards }: AvailabilityState): number {
+  return PERIODS_MAX + PERIODS_PER_SHARD * shards.length;
+}
+
+/** Whether so many periods are stored that the shortest outages may soon be dropped. */
+export function isNearlyFull(state: AvailabilityState): boolean {
+  return state.ended.length > 0.75 * limitOf(state);
+}
+
 /** Stores a finished period. Above the limit, the shortest outages are dropped. */
 export function keepPeriod(state: AvailabilityState, period: OutagePeriod): void {
   if (period.toUs <= period.fromUs) return;
-  const limit = PERIODS_MAX + PERIODS_PER_SHARD * state.shards.length;
+  const limit = limitOf(state);
   if (state.ended.push(period) <= limit) return;
   // The latest run of a shard may be the beginning of an ongoing outage.
   const weighed = [...Map.groupBy(state.ended, ownersOf).values()].flatMap((periods) =>

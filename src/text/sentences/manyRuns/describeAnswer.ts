@@ -12,6 +12,7 @@ import {
 import type { Experiment } from '../../../analysis/runs/experiments/Experiment.ts';
 import {
   checkRequirements,
+  isWithinLimits,
   type RequirementResult,
   type RequirementsVerdict,
 } from '../../../analysis/runs/experiments/requirements.ts';
@@ -165,20 +166,21 @@ function describeRequirements(
   return [`${head} ${cost}`, ...against];
 }
 
-/**
- * Describes a metric's median across runs, but only if the median exceeds the requirement's limit.
- */
-function describeMedian(
-  t: T,
-  { metric, spread: { median, runs }, atMost }: RequirementResult,
-): string {
-  if (METRICS[metric].unit === 'runs' || median <= atMost) return '';
+/** Describes a metric's median across runs, but only if the median is outside the requirement's limits. */
+function describeMedian(t: T, result: RequirementResult): string {
+  const { metric, spread } = result;
+  const { median, runs } = spread;
+  if (METRICS[metric].unit === 'runs' || isWithinLimits(result, median)) return '';
   if (median === Infinity) return t('runs.brokenNever', { count: runs });
   return t('runs.brokenMedian', { median: formatWithUnit(t, metric, median), count: runs });
 }
 
 function describeViolation(t: T, result: RequirementResult): string {
-  const { metric, atMost: bound, atRiskRuns, spread, within } = result;
+  const { metric, atLeast, atMost: bound = Infinity, atRiskRuns, spread, within } = result;
+  if (atLeast !== undefined && atRiskRuns < spread.runs - within) {
+    const limits = { metric: metricTitle(t, metric), atLeast, bound };
+    return t(bound === Infinity ? 'runs.brokenBelow' : 'runs.brokenOutside', limits);
+  }
   if (atRiskRuns === spread.runs - within || (metric === 'writesAtRisk' && bound < 1))
     return t('runs.broken_atRisk');
   if (atRiskRuns > 0)
@@ -186,6 +188,7 @@ function describeViolation(t: T, result: RequirementResult): string {
   if (metric === 'longestOutageS') return t('runs.broken_outage', { bound });
   if (metric === 'unservedPercent') return t('runs.broken_unserved', { bound: String(bound) });
   if (metric === 'unnecessaryFailovers' && bound < 1) return t('runs.broken_replaced');
+  if (metric === 'unrecoveredRuns' && bound < 1) return t('runs.broken_unrecovered');
   if (metric === 'violations' && bound < 1) return t('runs.broken_violations');
   if (metric === 'lostWrites')
     return t(bound < 1 ? 'runs.broken_lostAny' : 'runs.broken_lost', { bound });

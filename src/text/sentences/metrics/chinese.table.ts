@@ -22,7 +22,7 @@ export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> =
   redirects: { name: '重定向', noun: '重定向次数', event: '重定向' },
   migrationTimeS: { name: '槽迁移耗时', noun: '槽迁移所需的时间', event: '槽迁移' },
   servedPerSecond: { name: '每秒成功的请求', noun: '每秒成功的请求数', event: '得到处理的请求' },
-  unservedPercent: { name: '未成功的请求', noun: '未成功请求的占比', event: '未成功的请求' },
+  unservedPercent: { name: '未成功的请求', noun: '未成功请求的占比', event: '请求未成功的情况' },
   hitRatePercent: { name: '命中率', noun: '命中率', event: '缓存命中' },
   missRatePercent: { name: '未命中率', noun: '未命中率', event: '缓存未命中' },
   evictedKeys: { name: '被淘汰的键', noun: '被淘汰的键数', event: '键被淘汰' },
@@ -30,7 +30,7 @@ export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> =
   violations: { name: '违反规则', noun: '违反规则的概率', event: '违反规则的情况' },
   failedRequests: { name: '失败的请求数', noun: '失败请求的数量', event: '请求失败' },
   availabilityPercent: { name: '可用性', noun: '可用性', event: '可用的时间' },
-  unrecoveredRuns: { name: '服务未恢复', noun: '服务无法恢复的概率', event: '未结束的中断' },
+  unrecoveredRuns: { name: '未恢复的运行', noun: '服务无法恢复的概率', event: '未结束的中断' },
   busMessagesPerSecond: {
     name: '每个节点每秒的总线消息',
     noun: '每个节点每秒的总线消息数',
@@ -43,16 +43,16 @@ export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> =
   },
   convergenceS: { name: '收敛时间', noun: '收敛时间', event: '节点视图的变化' },
   staleReadPercent: {
-    name: '读到旧数据的比例',
+    name: '旧数据读取占比',
     noun: '读到旧数据的比例',
     event: '读到旧数据的情况',
   },
   p99StalenessMs: {
-    name: '旧数据的 p99 过时时长',
+    name: 'p99 过时时长',
     noun: '旧数据的 p99 过时时长',
     event: '读到旧数据的情况',
   },
-  replicationLagMs: { name: '复制延迟峰值', noun: '复制延迟峰值', event: '复制延迟' },
+  replicationLagMs: { name: '复制延迟峰值', noun: '复制延迟的峰值', event: '复制延迟' },
   fullSyncs: { name: '全量同步次数', noun: '全量同步的次数', event: '全量同步' },
   lostKeysPercent: { name: '丢失的键', noun: '丢失的键的占比', event: '键丢失' },
 };

@@ -30,7 +30,10 @@ export function canUseLightWorkload(question: Question): boolean {
 }
 
 /** Adds or removes the light workload. A workload that the user has typed is kept. */
-export function withFittingWorkload(question: Question): Question {
+export function withFittingWorkload(
+  question: Question,
+  isLight = canUseLightWorkload(question),
+): Question {
   const all = splitSettings(question.settings);
   const [present = '', base = ''] = [true, false].map((isFitted) =>
     all.flatMap(({ name, text }) => (FITTED.test(name) === isFitted ? text : [])).join('; '),
@@ -38,7 +41,7 @@ export function withFittingWorkload(question: Question): Question {
   const deployed = deployedBy({ setup: question.setup, settings: base });
   const light = lightWorkload(deployed);
   const full = sampleClients(deployed);
-  const wanted = (canUseLightWorkload(question) && light) || full;
+  const wanted = (isLight && light) || full;
   if (present === wanted || !['', light, full].includes(present)) return question;
   return { ...question, settings: [base, wanted].filter((text) => text !== '').join('; ') };
 }

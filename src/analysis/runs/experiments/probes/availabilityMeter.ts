@@ -1,22 +1,19 @@
-import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import type { Outage } from '../../../../model/protocol/Availability.ts';
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 type Period = Pick<Outage, 'fromUs' | 'toUs'>;
 
-/** A run keeps only about a thousand outages, so the meter collects the finished ones at this interval. */
-const COLLECT_US = 120 * SECOND_US;
-
 /** Measures the share of the time that is outside the outages of all shards. */
-export function availabilityMeter({ sandbox }: ProbedRun): Meter {
+export function availabilityMeter({ sandbox }: ProbedRun): MetricMeter {
   const { engine, world, nowUs: startUs } = sandbox;
   const listOutages = (): readonly Outage[] => engine.observers.availability(world).outages;
   let finished: readonly Period[] = [];
-  let collectedUs = startUs;
+  let traceSeq = -1;
   return {
     sample() {
-      if (world.nowUs < collectedUs + COLLECT_US) return;
-      collectedUs = world.nowUs;
+      // A run keeps only about a thousand outages, so collect them before it drops any.
+      if (traceSeq === world.traceSeq || !engine.observers.mayDropOutages(world)) return;
+      traceSeq = world.traceSeq;
       finished = unionOf([...finished, ...listOutages().filter(({ isOver }) => isOver)]);
     },
     endWindow() {

@@ -1,9 +1,9 @@
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import type { BusSent } from '../../../../model/protocol/BusTraffic.ts';
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Measures what all nodes send on the cluster bus, divided by the time for which they ran. */
-export function busMeter({ sandbox: { engine, world } }: ProbedRun): Meter {
+export function busMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter {
   const { busSent, nodeCount } = engine.observers;
   const previous = Array.from({ length: nodeCount(world) }, (_, node) => busSent(world, node));
   const total = { messages: 0, bytes: 0, runningUs: 0 };

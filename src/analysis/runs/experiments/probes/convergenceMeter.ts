@@ -1,7 +1,7 @@
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import type { TraceKind } from '../../../../model/protocol/Trace.ts';
 import { finish, Sandbox } from '../../Sandbox.ts';
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** The events with which a node changes its view. They date an agreement more exactly than a sample. */
 const VIEW_CHANGES: ReadonlySet<TraceKind> = new Set([
@@ -17,58 +17,58 @@ const VIEW_CHANGES: ReadonlySet<TraceKind> = new Set([
 ] as const);
 
 /**
- * Views that still differ after this time and four node timeouts never converge. That covers a second
+ * An agreement is final once it has lasted for this time and two node timeouts. Until then, the nodes may
+ * still detect a fault, or a replica may be waiting for its election.
+ */
+const LASTING_US = 3 * SECOND_US;
+/**
+ * Views that still differ after this time and six node timeouts never converge. That covers a second
  * election, and the minute for which a forgotten node is banned.
  */
 const PATIENCE_US = 70 * SECOND_US;
 
 /** Measures the time from the last input until the nodes have the same view of the cluster for good. */
-export function convergenceMeter({ sandbox, plan, script }: ProbedRun): Meter {
-  const agreement = new Agreement(sandbox);
+export function convergenceMeter({ sandbox, plan, script }: ProbedRun): MetricMeter {
+  const { engine, world } = sandbox;
+  const agreement = new Agreement(sandbox, engine.observers.haveSameView(world) ? 0 : Infinity);
   return {
     sample: () => agreement.sample(),
     endWindow() {
       // An input at the very end of the window is a repair, and not part of the measured time.
-      const inputUs = script.findLast(({ atUs }) => atUs < sandbox.nowUs)?.atUs ?? plan.faultUs;
-      const sinceUs = agreement.sinceUs ?? awaitAgreement(sandbox, PATIENCE_US + 4 * plan.noticeUs);
-      return { convergenceS: Math.max(0, sinceUs - inputUs) / SECOND_US };
+      const inputUs = script.findLast(({ atUs }) => atUs < world.nowUs)?.atUs ?? plan.faultUs;
+      // Clients can be served long before the views agree, so a copy continues without any further input.
+      const copy = Sandbox.ofWorld(engine, world);
+      const later = new Agreement(copy, agreement.sinceUs);
+      const isFinal = (): boolean => {
+        later.sample();
+        return copy.nowUs - Math.max(later.sinceUs, inputUs) >= LASTING_US + 2 * plan.noticeUs;
+      };
+      finish(copy.runUntil(isFinal, SECOND_US, PATIENCE_US + 6 * plan.noticeUs));
+      return { convergenceS: Math.max(0, later.sinceUs - inputUs) / SECOND_US };
     },
   };
 }
 
-/** Clients can be served long before the views agree, so a copy continues without any further input. */
-function awaitAgreement({ engine, world }: Sandbox, limitUs: number): number {
-  const copy = Sandbox.ofWorld(engine, world);
-  const agreement = new Agreement(copy);
-  const hasAgreed = (): boolean => {
-    agreement.sample();
-    return agreement.sinceUs !== null;
-  };
-  finish(copy.runUntil(hasAgreed, SECOND_US, limitUs));
-  return agreement.sinceUs ?? Infinity;
-}
-
 class Agreement {
-  /** Since when the views have been the same, or null if they differ. */
-  sinceUs: number | null;
+  /** Since when the views have been the same, or Infinity if they differ. */
+  sinceUs: number;
   private readonly sandbox: Sandbox;
   private traceSeq: number;
 
-  constructor(sandbox: Sandbox) {
-    const { engine, world } = sandbox;
+  constructor(sandbox: Sandbox, sinceUs: number) {
     this.sandbox = sandbox;
-    this.traceSeq = world.traceSeq;
-    this.sinceUs = engine.observers.haveSameView(world) ? world.nowUs : null;
+    this.sinceUs = sinceUs;
+    this.traceSeq = sandbox.world.traceSeq;
   }
 
   sample(): void {
     const { engine, world } = this.sandbox;
-    if (this.sinceUs !== null && this.traceSeq === world.traceSeq) return;
+    if (this.sinceUs < Infinity && this.traceSeq === world.traceSeq) return;
     const events = this.sandbox.eventsFrom(this.traceSeq);
     const changedUs = events.findLast(({ kind }) => VIEW_CHANGES.has(kind))?.atUs;
     this.traceSeq = world.traceSeq;
     this.sinceUs = engine.observers.haveSameView(world)
-      ? (changedUs ?? this.sinceUs ?? world.nowUs)
-      : null;
+      ? (changedUs ?? Math.min(this.sinceUs, world.nowUs))
+      : Infinity;
   }
 }

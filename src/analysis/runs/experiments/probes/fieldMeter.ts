@@ -1,5 +1,5 @@
 import { fieldOf, isFieldMetric } from '../../../../model/formats/questions/fieldMetrics.ts';
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** CLUSTER INFO omits the counter of a message type while it is 0. */
 const OMITTED_IF_ZERO = /^cluster_stats_messages_/;
@@ -8,7 +8,7 @@ const OMITTED_IF_ZERO = /^cluster_stats_messages_/;
 export function fieldMeter({
   sandbox: { engine, world },
   plan: { metrics = [] },
-}: ProbedRun): Meter {
+}: ProbedRun): MetricMeter {
   return {
     endWindow() {
       const asked = Map.groupBy(metrics.filter(isFieldMetric), (name) => fieldOf(name).command);

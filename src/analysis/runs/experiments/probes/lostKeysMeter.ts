@@ -1,7 +1,7 @@
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Measures the share of the keys at the start whose data is gone when the run ends. */
-export function lostKeysMeter({ sandbox: { engine, world } }: ProbedRun): Meter {
+export function lostKeysMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter {
   const before = engine.copyWorld(world);
   return {
     endRun: () => ({

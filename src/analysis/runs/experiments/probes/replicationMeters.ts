@@ -1,7 +1,7 @@
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Measures the largest lag that any replica has in any sample. */
-export function lagMeter({ sandbox: { engine, world } }: ProbedRun): Meter {
+export function lagMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter {
   let worstUs = 0;
   return {
     sample: () => void (worstUs = Math.max(worstUs, engine.observers.worstLagUs(world))),
@@ -10,7 +10,7 @@ export function lagMeter({ sandbox: { engine, world } }: ProbedRun): Meter {
 }
 
 /** Counts the +FULLRESYNC replies. Unlike `sync_full` in INFO, the count survives a master's restart. */
-export function fullSyncMeter({ sandbox }: ProbedRun): Meter {
+export function fullSyncMeter({ sandbox }: ProbedRun): MetricMeter {
   const { world } = sandbox;
   let { traceSeq } = world;
   let fullSyncs = 0;

@@ -1,11 +1,11 @@
 import { percentOf } from '../../requestShares.ts';
-import type { Meter, ProbedRun } from './Meter.ts';
+import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Ages are counted after rounding to this many digits, so that a long run does not grow in memory. */
 const DIGITS = 3;
 
 /** Measures the share of the workload's reads that are stale, and the age of their values. */
-export function stalenessMeter({ sandbox: { engine, world } }: ProbedRun): Meter {
+export function stalenessMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter {
   const countsByAgeUs = new Map<number, number>();
   let reads = 0;
   let stale = 0;

@@ -10,11 +10,11 @@ import { busMeter } from './busMeter.ts';
 import { convergenceMeter } from './convergenceMeter.ts';
 import { fieldMeter } from './fieldMeter.ts';
 import { lostKeysMeter } from './lostKeysMeter.ts';
-import type { Meter, ProbedRun, Readings } from './Meter.ts';
+import type { MetricMeter, ProbedRun, Readings } from './MetricMeter.ts';
 import { fullSyncMeter, lagMeter } from './replicationMeters.ts';
 import { stalenessMeter } from './stalenessMeter.ts';
 
-export interface Probe {
+export interface RunProbe {
   /** Call this after every simulated second. It does nothing once the window has ended. */
   sample(): void;
   /** Freezes the metrics that describe the measured time. Further calls do nothing. */
@@ -23,7 +23,7 @@ export interface Probe {
   read(last: RunSummary): Pick<RunMetrics, 'probed'>;
 }
 
-const METERS: Readonly<Record<RequestedMetricName, (run: ProbedRun) => Meter>> = {
+const METERS: Readonly<Record<RequestedMetricName, (run: ProbedRun) => MetricMeter>> = {
   busMessagesPerSecond: busMeter,
   busBytesPerSecond: busMeter,
   convergenceS: convergenceMeter,
@@ -35,7 +35,11 @@ const METERS: Readonly<Record<RequestedMetricName, (run: ProbedRun) => Meter>> =
 };
 
 /** @param sandbox the run at `plan.faultUs`, where the measured time starts */
-export function startProbe(sandbox: Sandbox, plan: RunPlan, script: readonly TimedInput[]): Probe {
+export function startProbe(
+  sandbox: Sandbox,
+  plan: RunPlan,
+  script: readonly TimedInput[],
+): RunProbe {
   const { metrics = [] } = plan;
   const starts = new Set([
     availabilityMeter,

@@ -9,6 +9,8 @@ import {
 } from '../../../../content/lessons/challenges/designResults.ts';
 import { resultsOf } from '../../../../content/lessons/challenges/judge.ts';
 import { formatWithUnit } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
+import { translateOptional } from '../../../../text/i18n/translate.ts';
+import { metricText } from '../../../../text/sentences/metrics/metricTexts.ts';
 
 /** Says how a design did against one goal and, if it missed the goal, what went wrong. */
 export function describeDesignResult(t: T, many: ManyRuns, goal: number): string {
@@ -29,8 +31,15 @@ function describeHarm(t: T, { metric, spread }: RequirementResult, worst: WorstR
     if (flaw === undefined) return [t('design.neverBack')];
     return [t(`design.flaw_${flaw.kind}`, { ...flaw, site: flaw.site + 1 })];
   }
-  if (metric !== 'lostWrites')
-    return [t(`design.worst_${metric}`, { value: formatWithUnit(t, metric, spread.most) })];
+  if (metric !== 'lostWrites') {
+    const params = {
+      metric: metricText(t, metric, 'name'),
+      value: formatWithUnit(t, metric, spread.most),
+    };
+    return [
+      translateOptional(t, `design.worst_${metric}`, params) || t('design.worstValue', params),
+    ];
+  }
   return (['lostWrites', 'writesAtRisk'] as const)
     .map((kind) => [kind, METRICS[kind].of(worst.metrics)] as const)
     .filter(([, count]) => count > 0)

@@ -89,14 +89,16 @@ function RequirementField({ name, demand, caseNames, onChange }: RequirementFiel
         <Remove name={name} onClick={() => onChange(null)} />
       </div>
       <div className={styles.line}>
-        <NumberInput
-          label={t('runs.atMost')}
-          value={demand.atMost}
-          min={0}
-          max={1e9}
-          decimals={3}
-          onChange={(atMost) => change({ atMost })}
-        />
+        {demand.atMost !== undefined && (
+          <NumberInput
+            label={t('runs.atMost')}
+            value={demand.atMost}
+            min={0}
+            max={1e9}
+            decimals={3}
+            onChange={(atMost) => change({ atMost })}
+          />
+        )}
         <NumberInput
           label={t('runs.percent')}
           value={demand.percent}

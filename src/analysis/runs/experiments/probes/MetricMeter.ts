@@ -13,7 +13,7 @@ export interface ProbedRun {
 }
 
 /** Measures one metric of a run, or several related ones. It never changes the run. */
-export interface Meter {
+export interface MetricMeter {
   /** Is called after every simulated second of the measured time, and at its end. */
   readonly sample?: () => void;
   /** Is called once, at the end of the measured time. */
