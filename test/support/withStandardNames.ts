@@ -1,5 +1,5 @@
 import type { Lesson } from '../../src/model/formats/lessons/Lesson.ts';
-import { OLDER_METRIC_NAMES } from '../../src/model/protocol/claims/metricNames.table.ts';
+import { OLDER_METRIC_NAMES } from '../../src/model/protocol/claims/metricNames.ts';
 
 /** Parses a lesson whose conditions have `figure`, older metric names and bounds in microseconds. */
 export function parseWithStandardMetrics(json: string): Lesson {

@@ -6,9 +6,12 @@
  * `engine/observers/availability`, and decides the status of each write in
  * `engine/ledger/WriteClassifier.ts`.
  */
-import { failoversOf } from '../../model/protocol/failover/episodeSources.ts';
+import {
+  outagesSince,
+  unnecessaryFailoversSince,
+} from '../../model/protocol/failover/failoverOutcome.ts';
 import type { Availability, Outage, UnavailableShard } from '../../model/protocol/Availability.ts';
-import { outagesDuring, longestOutage, lengthUs } from '../../model/protocol/failover/outages.ts';
+import { longestOutage, lengthUs } from '../../model/protocol/failover/outages.ts';
 import type { TrafficSecond } from '../../model/protocol/ClientsSummary.ts';
 import type { RunSummary } from '../../model/protocol/Summary.ts';
 import type { FailoverPhases } from '../../model/protocol/failover/Failover.ts';
@@ -35,14 +38,12 @@ const DOWN_US = 1_000_000;
 /** @param sinceUs outages and failovers that ended before this time are ignored */
 export function outcomeOf(summary: Facts & Pick<RunSummary, 'ledger'>, sinceUs = 0): Outcome {
   const { acked, atRisk, lost, lostByReason } = summary.ledger;
-  const outages = outagesOf(summary).filter(({ toUs }) => toUs >= sinceUs);
+  const outages = outagesSince(summary, sinceUs);
   const [lossReason = null] = Object.entries(lostByReason).toSorted((a, b) => b[1] - a[1])[0] ?? [];
   return {
     outage: longestOutage(outages),
     isDown: outages.some(isLasting),
-    unnecessaryFailovers: failoversOf(summary).filter(
-      (failover) => isUnnecessary(failover) && failover.wonAtUs >= sinceUs,
-    ),
+    unnecessaryFailovers: unnecessaryFailoversSince(summary, sinceUs),
     acked,
     atRisk,
     lost,
@@ -76,39 +77,6 @@ export function isFullyServed(availability: Availability): boolean {
   return (
     unavailableNow(availability).length === 0 && availability.outages.every(({ isOver }) => isOver)
   );
-}
-
-/**
- * Returns the length of the longest outage that a failover's shard had during the failover. This is
- * less than `recoveryUs` if the old master kept serving its clients, as it can on the minority side
- * of a partition.
- *
- * @returns null while the outage or the failover is still going on
- */
-export function outageDuringUs(summary: Facts, failover: FailoverPhases): number | null {
-  const outage = outageDuring(summary, failover);
-  return outage === undefined ? null : lengthUs(outage);
-}
-
-/** The outage that `outageDuringUs` measures. It is null if there was none, and undefined if it is not over. */
-export function outageDuring(summary: Facts, failover: FailoverPhases): Outage | null | undefined {
-  const outages = outagesDuring(
-    { availability: summary.availability, failovers: failoversOf(summary) },
-    failover,
-  );
-  if (outages.some(({ isOver }) => !isOver) || failover.outcome === 'running') return undefined;
-  return longestOutage(outages);
-}
-
-/**
- * Returns the time from the fault to the next acknowledged write, or null if there has been none.
- */
-export function recoveryUs({ faultAtUs, writeOkAtUs }: FailoverPhases): number | null {
-  return writeOkAtUs < 0 ? null : writeOkAtUs - faultAtUs;
-}
-
-function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverPhases): boolean {
-  return outcome === 'won' && !isForced && !hasMasterEnded;
 }
 
 export function outagesOf({ availability }: Pick<Facts, 'availability'>): readonly Outage[] {

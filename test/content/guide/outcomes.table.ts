@@ -1,5 +1,5 @@
 import type { Claim } from '../../../src/model/protocol/claims/Claim.ts';
-import type { ClaimMetricName } from '../../../src/model/protocol/claims/metricNames.table.ts';
+import type { ClaimMetricName } from '../../../src/model/protocol/claims/metricNames.ts';
 import type { TraceKind } from '../../../src/model/protocol/Trace.ts';
 
 const is = (metric: ClaimMetricName, atLeast: number, atMost = atLeast): Claim => ({

@@ -9,7 +9,7 @@ import { METRIC_NAMES, METRICS } from '../../../src/model/formats/questions/metr
 import {
   OLDER_METRIC_NAMES,
   type ClaimMetricName,
-} from '../../../src/model/protocol/claims/metricNames.table.ts';
+} from '../../../src/model/protocol/claims/metricNames.ts';
 import { withEngine11Rules } from '../../../src/model/formats/lessons/engine11Rules.ts';
 import { readLesson } from '../../../src/model/formats/lessons/readLesson.ts';
 import { LESSONS } from '../../../src/content/lessons/courses.ts';

@@ -13,7 +13,7 @@ import { NodeField } from '../../../src/model/protocol/Frame.ts';
 import { claimsOf, contradictions } from '../../support/lessonWalk/contradictions.ts';
 import { LessonBench } from '../../support/LessonBench.ts';
 import { walkOn, walkOtherChoices } from '../../support/lessonWalk/walkLesson.ts';
-import type { ClaimMetricName } from '../../../src/model/protocol/claims/metricNames.table.ts';
+import type { ClaimMetricName } from '../../../src/model/protocol/claims/metricNames.ts';
 
 /** A long timeout, to allow for a busy machine. */
 const TIMEOUT_MS = 400_000;

@@ -1,6 +1,6 @@
 /** Checks that the rolling restart behaves as its description says, on every server. */
 import { expect, test, vi } from 'vitest';
-import { outageDuringUs } from '../../../src/analysis/runs/outcome.ts';
+import { outageDuringUs } from '../../../src/model/protocol/failover/failoverOutcome.ts';
 import { withServer } from '../../../src/model/formats/setup/withServer.ts';
 import { SERVER_NAMES, type ServerName } from '../../../src/model/protocol/servers/serverNames.ts';
 import { ROLLING_RESTART } from '../../../src/content/scenarios/operate/rollingRestart.ts';

@@ -300,7 +300,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
  * wherever types and constants may.
  */
 const QUESTIONS =
-  /^src\/model\/protocol\/(deployment|Application|Beliefs|beliefLists|isUserFault|faults\/stateLeftBy|operationNodes|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
+  /^src\/model\/protocol\/(deployment|Application|Beliefs|beliefLists|isUserFault|faults\/stateLeftBy|operationNodes|hasExcessiveGossip|(network|failover|metrics)\/\w+)\.ts$/;
 /** The workbench resolves a file's name as the shell does. */
 const PATHS = 'src/simulator/shell/paths.ts';
 /** The parser of command lines, which the bridge shares with the other programs. */

@@ -5,7 +5,7 @@ import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { outagesOf } from '../outcome.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import { countMatches, isTrue, type MetricClaim } from './evaluateClaim.ts';
-import { judgedSummary } from './judgedSummary.ts';
+import { judgedSummary } from '../../../model/protocol/metrics/judgedSummary.ts';
 
 /**
  * Returns the first time after which nothing could have changed the value that the condition has

@@ -17,7 +17,7 @@ import { outcomeOf } from '../outcome.ts';
 import type { ObservedRun } from '../trial/measureHarm.ts';
 import { outageParts } from './outageParts.ts';
 import type { TrafficSecond } from '../../../model/protocol/ClientsSummary.ts';
-import { countFailures, percentOf } from '../requestShares.ts';
+import { countFailures, percentOf } from '../../../model/protocol/metrics/requestShares.ts';
 
 export function runMetrics(
   plan: RunPlan,

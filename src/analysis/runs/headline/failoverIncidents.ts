@@ -3,7 +3,8 @@ import { failoversOf, handoversOf } from '../../../model/protocol/failover/episo
 import { UNAVAILABLE_ERRORS } from '../../../model/protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../../model/protocol/failover/Failover.ts';
 import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
-import { outageDuring, outagesOf } from '../outcome.ts';
+import { outagesOf } from '../outcome.ts';
+import { outageDuring } from '../../../model/protocol/failover/failoverOutcome.ts';
 import { pastOutage, withOtherShards } from './pastOutage.ts';
 import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';

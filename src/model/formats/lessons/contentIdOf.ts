@@ -1,6 +1,6 @@
 import { fnv1a } from '../../base/fnv.ts';
 import { isRecord } from '../../base/isRecord.ts';
-import { OLDER_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
+import { OLDER_METRIC_NAMES } from '../../protocol/claims/metricNames.ts';
 import { olderMetricName } from '../questions/metrics.ts';
 import { withoutEngine11Rules } from './engine11Rules.ts';
 import type { Lesson, PackedBranch } from './Lesson.ts';

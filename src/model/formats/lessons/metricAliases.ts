@@ -5,7 +5,7 @@ import {
   CLAIM_METRIC_NAMES,
   OLDER_METRIC_NAMES,
   type ClaimMetricName,
-} from '../../protocol/claims/metricNames.table.ts';
+} from '../../protocol/claims/metricNames.ts';
 
 interface Bounds {
   readonly atLeast?: number;

@@ -3,7 +3,7 @@
  * score predictions and to check that a puzzle is solved. Nodes are identified by name.
  */
 import type { TraceKind } from '../Trace.ts';
-import type { ClaimMetricName } from './metricNames.table.ts';
+import type { ClaimMetricName } from './metricNames.ts';
 
 /** Both bounds are inclusive. */
 export interface Bounds {

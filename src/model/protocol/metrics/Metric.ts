@@ -1,4 +1,10 @@
-/** The shape of a row in the catalogue of metrics. docs/extending.md shows how to add one. */
+/**
+ * The shape of a row in the catalogue of metrics. docs/extending.md shows how to add one.
+ *
+ * The catalogue has three files, for the metrics of experiments, of lessons and of both, because the page's
+ * first scripts and the engine need only those of lessons.
+ */
+import type { RunFacts } from '../claims/RunFacts.ts';
 import type { RunMetrics } from '../Measuring.ts';
 
 /**
@@ -43,6 +49,21 @@ export interface ExperimentMetric {
   readonly olderName?: string;
   /** Returns NaN if the run has no value, which then meets no requirement. */
   readonly of: (run: RunMetrics) => number;
+}
+
+export interface LessonTexts {
+  /** The metric at the start of a sentence, as in "*The timeout* ranged from 2 s to 5 s". */
+  readonly subject: string;
+}
+
+/** A metric that a lesson can show, wait for or check. */
+export interface LessonMetric {
+  readonly unit: Exclude<MetricUnit, '%'> | 'bytes';
+  readonly english: LessonTexts;
+  /** The name that stored lessons have for it. Under that name, a duration is in microseconds. */
+  readonly olderLessonName?: string;
+  /** Returns null while the value is unknown. */
+  readonly read: (facts: RunFacts) => number | null;
 }
 
 /** Reads a value that a probe has measured. */

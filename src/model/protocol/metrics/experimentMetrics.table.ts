@@ -1,47 +1,15 @@
-/** The metrics of experiments. docs/reference/experiment-results.md defines them. */
-import { knownViolations } from '../Application.ts';
+/**
+ * The metrics of experiments, in the order of their menus and columns.
+ * docs/reference/experiment-results.md defines them.
+ */
 import { probed, type ExperimentMetric } from './Metric.ts';
+import { SHARED_METRICS } from './sharedMetrics.table.ts';
 
 export const EXPERIMENT_METRICS = {
-  longestOutageS: {
-    unit: 's',
-    english: { name: 'Longest outage', noun: 'the outage', event: 'an outage' },
-    isLight: true,
-    growsUntilRecovery: true,
-    olderName: 'outage',
-    of: (run) => (run.isFailing ? Infinity : run.outageUs / 1e6),
-  },
-  unnecessaryFailovers: {
-    unit: 'runs',
-    english: {
-      name: 'Running masters replaced',
-      noun: 'the chance of an unnecessary failover',
-      event: 'an unnecessary failover',
-    },
-    isLight: true,
-    olderName: 'replaced',
-    of: (run) => run.unnecessaryFailovers,
-  },
-  lostWrites: {
-    unit: 'count',
-    english: {
-      name: 'Acknowledged writes lost',
-      noun: 'the number of lost writes',
-      event: 'lost writes',
-    },
-    olderName: 'lost',
-    of: ({ lost }) => lost,
-  },
-  writesAtRisk: {
-    unit: 'count',
-    english: {
-      name: 'Acknowledged writes at risk',
-      noun: 'the number of writes at risk',
-      event: 'writes at risk',
-    },
-    olderName: 'atRisk',
-    of: ({ atRisk }) => atRisk,
-  },
+  longestOutageS: SHARED_METRICS.longestOutageS,
+  unnecessaryFailovers: SHARED_METRICS.unnecessaryFailovers,
+  lostWrites: SHARED_METRICS.lostWrites,
+  writesAtRisk: SHARED_METRICS.writesAtRisk,
   failedOrBlockedWrites: {
     unit: 'count',
     english: {
@@ -127,35 +95,10 @@ export const EXPERIMENT_METRICS = {
     needs: ['traffic'],
     of: ({ traffic }) => traffic?.missRatePercent ?? NaN,
   },
-  evictedKeys: {
-    unit: 'count',
-    english: { name: 'Evicted keys', noun: 'the number of evicted keys', event: 'evicted keys' },
-    needs: ['traffic'],
-    of: ({ traffic }) => traffic?.evictedKeys ?? NaN,
-  },
-  staleReads: {
-    unit: 'count',
-    english: { name: 'Stale reads', noun: 'the number of stale reads', event: 'stale reads' },
-    needs: ['traffic', 'replicas', 'replicaReads'],
-    of: ({ traffic }) => traffic?.staleReads ?? NaN,
-  },
-  violations: {
-    unit: 'runs',
-    english: { name: 'Violations', noun: 'the chance of a violation', event: 'a violation' },
-    needs: ['application'],
-    of: ({ application }) => knownViolations(application) ?? NaN,
-  },
-  failedRequests: {
-    unit: 'count',
-    english: {
-      name: 'Failed requests',
-      noun: 'the number of failed requests',
-      event: 'failed requests',
-    },
-    needs: ['application'],
-    growsUntilRecovery: true,
-    of: ({ application }) => application?.failedRequests ?? NaN,
-  },
+  evictedKeys: SHARED_METRICS.evictedKeys,
+  staleReads: SHARED_METRICS.staleReads,
+  violations: SHARED_METRICS.violations,
+  failedRequests: SHARED_METRICS.failedRequests,
   availabilityPercent: {
     unit: '%',
     english: { name: 'Availability', noun: 'the availability', event: 'any available time' },

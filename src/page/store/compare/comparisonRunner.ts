@@ -17,7 +17,8 @@ import type { SyncVerdict } from '../../../model/protocol/replication/StreamView
 import type { NodeIndex, TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { openRun } from '../actions.ts';
 import { oneAtATime } from '../oneAtATime.ts';
-import { outageDuringUs, outcomeOf } from '../../../analysis/runs/outcome.ts';
+import { outcomeOf } from '../../../analysis/runs/outcome.ts';
+import { outageDuringUs } from '../../../model/protocol/failover/failoverOutcome.ts';
 import { adaptInputs } from '../../../analysis/runs/compare/adaptInputs.ts';
 import type { Workspace } from '../session/session.ts';
 import { createWorkspaceStore, perWorkspace } from '../session/scoped.ts';

@@ -1,6 +1,6 @@
 import type { Translated } from '../../i18n/Translated.ts';
 import { CHINESE_METRICS } from '../metrics/chinese.table.ts';
-import { experimentStrings } from '../metrics/experimentStrings.ts';
+import { experimentStrings } from '../metrics/metricStrings.ts';
 import type { english } from './english.ts';
 import { factorsChinese } from './factorsChinese.ts';
 import { plotChinese } from './plotChinese.ts';
@@ -59,7 +59,7 @@ export const chinese: Translated<typeof english> = {
   quoted: '“{{label}}”',
   ...settingsChinese,
   ...factorsChinese,
-  ...experimentStrings(Object.entries(CHINESE_METRICS)),
+  ...experimentStrings(CHINESE_METRICS),
   titleIn_s: '{{name}}（秒）',
   titleIn_ms: '{{name}}（毫秒）',
   titleIn_percent: '{{name}}（%）',

@@ -1,5 +1,5 @@
 import { EXPERIMENT_METRICS } from '../../../model/protocol/metrics/experimentMetrics.table.ts';
-import { experimentStrings } from '../metrics/experimentStrings.ts';
+import { experimentStrings } from '../metrics/metricStrings.ts';
 import { factorsEnglish } from './factorsEnglish.ts';
 import { plotEnglish } from './plotEnglish.ts';
 import { settingsEnglish } from './settingsEnglish.ts';
@@ -63,9 +63,7 @@ export const english = {
   quoted: '“{{label}}”',
   ...settingsEnglish,
   ...factorsEnglish,
-  ...experimentStrings(
-    Object.entries(EXPERIMENT_METRICS).map(([name, row]) => [name, row.english]),
-  ),
+  ...experimentStrings(EXPERIMENT_METRICS),
   titleIn_s: '{{name}} (s)',
   titleIn_ms: '{{name}} (ms)',
   titleIn_percent: '{{name}} (%)',

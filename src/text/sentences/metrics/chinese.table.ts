@@ -1,12 +1,35 @@
 /** The Chinese texts of the metrics. They are not in the catalogue, so that an English page does not load them. */
 import type { CatalogueName } from '../../../model/formats/questions/metrics.ts';
-import type { ExperimentTexts } from '../../../model/protocol/metrics/Metric.ts';
+import type { ClaimMetricName } from '../../../model/protocol/claims/metricNames.ts';
+import type { ExperimentTexts, LessonTexts } from '../../../model/protocol/metrics/Metric.ts';
 
-export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> = {
-  longestOutageS: { name: '最长中断时间', noun: '中断时间', event: '中断' },
-  unnecessaryFailovers: { name: '被替换的存活主节点', noun: '误切换的概率', event: '误切换' },
-  lostWrites: { name: '丢失的已确认写入', noun: '丢失的写入数', event: '写入丢失' },
-  writesAtRisk: { name: '有风险的已确认写入', noun: '有风险的写入数', event: '有风险的写入' },
+type Texts = Record<CatalogueName, ExperimentTexts> & Record<ClaimMetricName, LessonTexts>;
+
+export const CHINESE_METRICS: Readonly<Texts> = {
+  longestOutageS: {
+    name: '最长中断时间',
+    noun: '中断时间',
+    event: '中断',
+    subject: '最长中断时长',
+  },
+  unnecessaryFailovers: {
+    name: '被替换的存活主节点',
+    noun: '误切换的概率',
+    event: '误切换',
+    subject: '误切换的次数',
+  },
+  lostWrites: {
+    name: '丢失的已确认写入',
+    noun: '丢失的写入数',
+    event: '写入丢失',
+    subject: '丢失的写入数',
+  },
+  writesAtRisk: {
+    name: '有风险的已确认写入',
+    noun: '有风险的写入数',
+    event: '有风险的写入',
+    subject: '有丢失风险的写入数',
+  },
   failedOrBlockedWrites: {
     name: '失败或被阻塞的写入',
     noun: '失败或被阻塞的写入数',
@@ -25,10 +48,30 @@ export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> =
   unservedPercent: { name: '未成功的请求', noun: '未成功请求的占比', event: '请求未成功的情况' },
   hitRatePercent: { name: '命中率', noun: '命中率', event: '缓存命中' },
   missRatePercent: { name: '未命中率', noun: '未命中率', event: '缓存未命中' },
-  evictedKeys: { name: '被淘汰的键', noun: '被淘汰的键数', event: '键被淘汰' },
-  staleReads: { name: '读到旧数据的次数', noun: '旧数据的读取次数', event: '读到旧数据的情况' },
-  violations: { name: '违反规则', noun: '违反规则的概率', event: '违反规则的情况' },
-  failedRequests: { name: '失败的请求数', noun: '失败请求的数量', event: '请求失败' },
+  evictedKeys: {
+    name: '被淘汰的键',
+    noun: '被淘汰的键数',
+    event: '键被淘汰',
+    subject: '被淘汰的键的数量',
+  },
+  staleReads: {
+    name: '读到旧数据的次数',
+    noun: '旧数据的读取次数',
+    event: '读到旧数据的情况',
+    subject: '读到旧值的次数',
+  },
+  violations: {
+    name: '违反规则',
+    noun: '违反规则的概率',
+    event: '违反规则的情况',
+    subject: '应用违反规则的次数',
+  },
+  failedRequests: {
+    name: '失败的请求数',
+    noun: '失败请求的数量',
+    event: '请求失败',
+    subject: '应用中失败的请求数',
+  },
   availabilityPercent: { name: '可用性', noun: '可用性', event: '可用的时间' },
   unrecoveredRuns: { name: '未恢复的运行', noun: '服务无法恢复的概率', event: '未结束的中断' },
   busMessagesPerSecond: {
@@ -55,4 +98,46 @@ export const CHINESE_METRICS: Readonly<Record<CatalogueName, ExperimentTexts>> =
   replicationLagMs: { name: '复制延迟峰值', noun: '复制延迟的峰值', event: '复制延迟' },
   fullSyncs: { name: '全量同步次数', noun: '全量同步的次数', event: '全量同步' },
   lostKeysPercent: { name: '丢失的键', noun: '丢失的键的占比', event: '键丢失' },
+  nodeTimeoutS: { subject: '超时时间' },
+  lastFailoverOutageS: { subject: '中断时长' },
+  detectionTimeS: { subject: '故障检测用时' },
+  recoveryAfterDetectionS: { subject: '检测到故障后的恢复用时' },
+  electionDelayS: { subject: '选举等待时间' },
+  electionVotes: { subject: '票数' },
+  electionTimeS: { subject: '选举用时' },
+  completedFailovers: { subject: '已完成的故障转移次数' },
+  pendingFailovers: { subject: '未完成的故障转移次数' },
+  failureReportsNeeded: { subject: '所需故障报告数' },
+  timeSinceFailS: { subject: '首次标记 FAIL 后经过的时间' },
+  heartbeatsPerSecond: { subject: '每秒心跳数' },
+  heartbeatBytes: { subject: '心跳大小' },
+  heartbeatBytesPerNodePerSecond: { subject: '每个节点每秒的心跳流量' },
+  shardsWithLastCommandOk: { subject: '可用分片数' },
+  shardsWithLastCommandFailed: { subject: '不可用分片数' },
+  slotsPerMaster: { subject: '每个主节点的槽数' },
+  partialResyncBytes: { subject: '部分重同步的数据量' },
+  psyncOffset: { subject: '请求的复制偏移量' },
+  backlogBytes: { subject: '复制积压缓冲区大小' },
+  commandsPerSecond: { subject: '每秒命令数' },
+  runningOperatorJobs: { subject: '运行中的 redis-cli 任务数' },
+  slotsLeftToMigrate: { subject: '待迁移的槽数' },
+  successfulCommands: { subject: '成功的命令数' },
+  movedRedirects: { subject: 'MOVED 重定向次数' },
+  askRedirects: { subject: 'ASK 重定向次数' },
+  medianLatencyMs: { subject: '请求延迟中位数' },
+  p99LatencyMs: { subject: 'p99 延迟' },
+  unservedRequests: { subject: '未成功的请求数' },
+  currentUnservedPercent: { subject: '未成功请求的百分比' },
+  currentHitRatePercent: { subject: '命中率（%）' },
+  clientRecoveryS: { subject: '客户端恢复用时' },
+  migratingSlots: { subject: '迁移中的槽数' },
+  elapsedS: { subject: '用时' },
+  unreplicatedWrites: { subject: '未复制的写入数' },
+  writesAtRiskExceptUndelivered: { subject: '有丢失风险的写入数（不含尚未送达的写入）' },
+  lostOrUndeliveredWrites: { subject: '丢失或尚未送达的写入数' },
+  acknowledgedWrites: { subject: '已确认的写入数' },
+  unavailableShards: { subject: '服务中断的分片数' },
+  replicasInSync: { subject: '保持同步的从节点数' },
+  mastersWithoutFailover: { subject: '无法故障转移的主节点数' },
+  unsafeStates: { subject: '不安全状态数' },
 };

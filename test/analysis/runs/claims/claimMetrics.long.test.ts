@@ -7,7 +7,7 @@ import { NodeDirectory } from '../../../../src/model/formats/faults/NodeDirector
 import { readScript } from '../../../../src/model/formats/faults/readFaults.ts';
 import type { LessonWorld } from '../../../../src/model/formats/lessons/Lesson.ts';
 import { setupOf } from '../../../../src/model/formats/lessons/setupOf.ts';
-import type { ClaimMetricName } from '../../../../src/model/protocol/claims/metricNames.table.ts';
+import type { ClaimMetricName } from '../../../../src/model/protocol/claims/metricNames.ts';
 import { HostBench } from '../../../support/hostBench.ts';
 
 const OPENS_S = 15;

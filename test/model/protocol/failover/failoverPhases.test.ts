@@ -6,7 +6,7 @@ import {
   summedPhases,
 } from '../../../../src/model/protocol/failover/failoverPhases.ts';
 import { KILLED_AT_US, NO_WAIT, recordedPhases } from '../../../support/traceFixtures.ts';
-import { recoveryUs } from '../../../../src/analysis/runs/outcome.ts';
+import { recoveryUs } from '../../../../src/model/protocol/failover/failoverOutcome.ts';
 
 const later = KILLED_AT_US + 20_000_000;
 

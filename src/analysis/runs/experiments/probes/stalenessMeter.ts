@@ -1,4 +1,4 @@
-import { percentOf } from '../../requestShares.ts';
+import { percentOf } from '../../../../model/protocol/metrics/requestShares.ts';
 import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Ages are counted after rounding to this many digits, so that a long run does not grow in memory. */

@@ -81,6 +81,6 @@ function Spread({
     formatMetric,
   );
   if (spread === null) return null;
-  const metric = t(`lesson.metric_${spread.metric}`);
+  const metric = t(`lesson.subject_${spread.metric}`);
   return <span>{t('lesson.figureBetween', { ...spread, metric })}</span>;
 }

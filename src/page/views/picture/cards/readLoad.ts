@@ -1,6 +1,6 @@
 /** The subject "load": CPU, memory, hot keys, evictions and stale reads. */
 import { formatBytes, formatInteger } from '../../../../model/base/formatQuantity.ts';
-import { countFailures } from '../../../../analysis/runs/requestShares.ts';
+import { countFailures } from '../../../../model/protocol/metrics/requestShares.ts';
 import type { TrafficSecond } from '../../../../model/protocol/ClientsSummary.ts';
 import type { LoadSummary, MemoryUse, NodeLoad } from '../../../../model/protocol/Load.ts';
 import { Rank, type Card, type CardLine, type GaugeLine, type LoadModel } from './CardsModel.ts';

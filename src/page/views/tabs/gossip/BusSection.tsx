@@ -1,6 +1,9 @@
 import type { ReactNode } from 'react';
 import { formatBytes, formatInteger } from '../../../../model/base/formatQuantity.ts';
-import { heartbeatBytesPerNode, heartbeatRate } from '../../../../analysis/runs/heartbeatRates.ts';
+import {
+  heartbeatBytesPerNode,
+  heartbeatRate,
+} from '../../../../model/protocol/metrics/heartbeatRates.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { useRun } from '../../../store/session/context.ts';

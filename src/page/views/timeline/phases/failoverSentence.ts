@@ -22,7 +22,7 @@ import {
 } from './sentenceWords.ts';
 import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
 import { sentinelSentence } from './sentinelSentence.ts';
-import { recoveryUs } from '../../../../analysis/runs/outcome.ts';
+import { recoveryUs } from '../../../../model/protocol/failover/failoverOutcome.ts';
 
 export function failoverSentence(facts: SentenceFacts, t: T): string {
   const { failover } = facts;

@@ -27,7 +27,7 @@ import {
   type PhaseParams,
   type SentenceFacts,
 } from './sentenceWords.ts';
-import { recoveryUs } from '../../../../analysis/runs/outcome.ts';
+import { recoveryUs } from '../../../../model/protocol/failover/failoverOutcome.ts';
 
 type Facts = SentenceFacts<SentinelFailover>;
 

@@ -11,7 +11,7 @@ import type { Both } from '../../../../model/protocol/RunPair.ts';
 import { formatLength } from '../../timeline/failover/phaseRows.ts';
 import { phaseName } from '../../timeline/failover/phaseWords.ts';
 import type { ComparedSide } from './readSide.ts';
-import { hitRatePercent } from '../../../../analysis/runs/requestShares.ts';
+import { hitRatePercent } from '../../../../model/protocol/metrics/requestShares.ts';
 import { outagesOf } from '../../../../analysis/runs/outcome.ts';
 import type { Outage } from '../../../../model/protocol/Availability.ts';
 import { lengthUs } from '../../../../model/protocol/failover/outages.ts';

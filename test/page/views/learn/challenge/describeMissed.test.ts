@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { decidedAtUs } from '../../../../../src/analysis/runs/claims/decidedAtUs.ts';
 import { translatorFor } from '../../../../../src/text/i18n/translate.ts';
 import type { Claim } from '../../../../../src/model/protocol/claims/Claim.ts';
-import { CLAIM_METRIC_NAMES } from '../../../../../src/model/protocol/claims/metricNames.table.ts';
+import { CLAIM_METRIC_NAMES } from '../../../../../src/model/protocol/claims/metricNames.ts';
 import type { RunFacts } from '../../../../../src/model/protocol/claims/RunFacts.ts';
 import { describeMissed } from '../../../../../src/page/views/learn/challenge/missed/describeMissed.ts';
 import { challengeNamed, playActions } from '../../../../support/playChallenge.ts';

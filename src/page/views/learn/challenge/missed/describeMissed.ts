@@ -19,7 +19,7 @@ import { capitalized } from '../../../../../text/sentences/manyRuns/describeSett
 import { eventText } from '../../../shared/labels/eventText.ts';
 import { shardNamer } from '../../../shared/labels/shardNamer.ts';
 import { formatMetric } from '../../../shared/labels/useLocalized.ts';
-import { listCountedHazards } from '../../../../../analysis/runs/claims/countedHazards.ts';
+import { listCountedHazards } from '../../../../../model/protocol/metrics/countedHazards.ts';
 import type { RunSession } from '../../../../store/session/session.ts';
 
 /** @param wanted the value that the goal needs the condition to have */
@@ -54,7 +54,7 @@ function describeMetric(
   const { metric } = claim;
   const { read, unit } = CLAIM_METRICS[metric];
   const count = read(facts);
-  if (count === null) return [t('missed.unknown', { metric: t(`lesson.metric_${metric}`) })];
+  if (count === null) return [t('missed.unknown', { metric: t(`lesson.subject_${metric}`) })];
   const need = needOf(claim, count, wanted);
   const format = (value: number): string => formatMetric(value, unit);
   if (metric === 'unavailableShards') {

@@ -1,4 +1,4 @@
-import type { Hazard, HazardSummary } from '../../../model/protocol/Hazard.ts';
+import type { Hazard, HazardSummary } from '../Hazard.ts';
 
 const UNCOUNTED = ['rejectedSentinels', 'fewerDatabases', 'listedTwice'] as const;
 

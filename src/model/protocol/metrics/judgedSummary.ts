@@ -1,5 +1,5 @@
-import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
-import { unionOfClients } from '../../../model/protocol/failover/outages.ts';
+import type { RunFacts } from '../claims/RunFacts.ts';
+import { unionOfClients } from '../failover/outages.ts';
 
 /**
  * Returns the summary whose outages decide a claim. Before engine 12, the outages of different clients

@@ -1,5 +1,5 @@
 /** Percentages of the requests of open-loop traffic. Each is null if there is no such request. */
-import type { TrafficSecond } from '../../model/protocol/ClientsSummary.ts';
+import type { TrafficSecond } from '../ClientsSummary.ts';
 
 export function countFailures({ timedOut, rejected, failed }: TrafficSecond): number {
   return timedOut + rejected + failed;

@@ -1,4 +1,4 @@
-import type { BusTraffic } from '../../model/protocol/BusTraffic.ts';
+import type { BusTraffic } from '../BusTraffic.ts';
 
 /** The average number of heartbeats a second from the start of the run to `nowUs`, which must be positive. */
 export function heartbeatRate({ heartbeats }: BusTraffic, nowUs: number): number {
