@@ -6,6 +6,7 @@
  */
 import { valueBytes, type Entry, type Value } from './Entry.ts';
 import { stringBytes } from './memory.ts';
+import { rdbStringBytes } from './rdbString.ts';
 import { valueOf, valueToRead } from './workloadValues.ts';
 
 /** Stored as a record's cached value length when the value is not a JavaScript string. */
@@ -29,6 +30,8 @@ export class KeyRecord implements Entry {
    * instead of reading the old string, which avoids a CPU cache miss.
    */
   #length: number;
+  /** The cached result of `compressedBytes`, or 0 if the value has changed since. */
+  #compressedBytes = 0;
 
   constructor(
     owner: object,
@@ -72,12 +75,21 @@ export class KeyRecord implements Entry {
   storeWrite(write: number, length: number): void {
     this.stored = write;
     this.#length = length;
+    this.#compressedBytes = 0;
   }
 
   /** Memory used by the value, in bytes. */
   get bytes(): number {
     if (this.#length !== NO_TEXT) return stringBytes(this.#length, this.isRaw);
     return valueBytes(this.value, this.isRaw);
+  }
+
+  /**
+   * Size of the value in an RDB file with `rdbcompression`. The value must be a JavaScript string.
+   * The size is cached, because most values do not change between two saves.
+   */
+  get compressedBytes(): number {
+    return (this.#compressedBytes ||= rdbStringBytes(this.value as string, true));
   }
 
   /** Whether the database with this ownership token may modify the record. */
@@ -97,6 +109,7 @@ export class KeyRecord implements Entry {
     this.lru = lru;
     this.isRaw = isRaw;
     this.#length = typeof value === 'string' ? value.length : NO_TEXT;
+    this.#compressedBytes = 0;
   }
 
   /** Returns an equal record that `owner` may modify. */
@@ -104,6 +117,7 @@ export class KeyRecord implements Entry {
     const { stored, expireMs, lru, seq, slot, isRaw } = this;
     const twin = new KeyRecord(owner, stored, expireMs, lru, seq, slot, isRaw);
     twin.#length = this.#length;
+    twin.#compressedBytes = this.#compressedBytes;
     return twin;
   }
 

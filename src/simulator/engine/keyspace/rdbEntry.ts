@@ -5,6 +5,7 @@
  */
 import { frequencyOf, idleSeconds } from './access.ts';
 import { NO_EXPIRE, type Entry } from './Entry.ts';
+import type { KeyRecord } from './KeyRecord.ts';
 import { putRdbValue, rdbType, rdbCollectionBytes, type RdbFormat } from './rdbEncode.ts';
 import {
   rdbIntegerBytes,
@@ -35,7 +36,7 @@ const FREQUENCY = 0xf9;
 const EXPIRY_BYTES = 9;
 const FREQUENCY_BYTES = 2;
 
-export function rdbEntryBytes(key: string, entry: Entry, options: RdbOptions): number {
+export function rdbEntryBytes(key: string, entry: KeyRecord, options: RdbOptions): number {
   const { isCompressed } = options;
   let bytes = 1 + rdbStringBytes(key, isCompressed) + valueBytes(entry, options);
   if (entry.expireMs !== NO_EXPIRE) bytes += EXPIRY_BYTES;
@@ -44,8 +45,10 @@ export function rdbEntryBytes(key: string, entry: Entry, options: RdbOptions): n
   return bytes;
 }
 
-function valueBytes({ value }: Entry, format: RdbFormat): number {
-  if (typeof value === 'string') return rdbStringBytes(value, format.isCompressed);
+function valueBytes(record: KeyRecord, format: RdbFormat): number {
+  if (format.isCompressed && record.textLength >= 0) return record.compressedBytes;
+  const { value } = record;
+  if (typeof value === 'string') return rdbStringBytes(value, false);
   if (typeof value === 'number') return rdbIntegerBytes(value);
   return rdbCollectionBytes(value, format);
 }

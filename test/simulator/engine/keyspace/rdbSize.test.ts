@@ -69,3 +69,32 @@ test('a number-like key is written as a number', () => {
 
   expect(rdbDatabaseBytes(db, OPTIONS)).toBe(22);
 });
+
+test('the size follows a changed value, and a copy keeps the size of its own value', () => {
+  const db = new Database(0, false);
+  db.set('key', 'x'.repeat(100), NO_EXPIRE, 0);
+  expect(rdbDatabaseBytes(db, OPTIONS)).toBe(23);
+
+  db.set('key', 'ab'.repeat(50), NO_EXPIRE, 0);
+  expect(rdbDatabaseBytes(db, OPTIONS)).toBe(24);
+
+  const copy = db.copy();
+  db.set('key', 'x'.repeat(1000), NO_EXPIRE, 0);
+  expect(rdbDatabaseBytes(db, OPTIONS)).toBe(32);
+  expect(rdbDatabaseBytes(copy, OPTIONS)).toBe(24);
+  expect(rdbDatabaseBytes(copy, { ...OPTIONS, isCompressed: false })).toBe(112);
+});
+
+test('the size follows a value that the workload overwrites in place', () => {
+  const sizeAfter = (...lengths: readonly number[]): number | undefined => {
+    const db = new Database(0, false);
+    db.addNumbered(1, 7, 64, 0);
+    const sizes = lengths.map((length) => {
+      db.getNumbered(1)?.storeWrite(8, length);
+      return rdbDatabaseBytes(db, OPTIONS);
+    });
+    return sizes.at(-1);
+  };
+
+  expect(sizeAfter(64, 1_000)).toBe(sizeAfter(1_000));
+});
