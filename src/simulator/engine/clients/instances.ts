@@ -64,12 +64,12 @@ export function hostOfInstance({ net }: World, instance: number): number {
 }
 
 /** Calls `run` with `instance` as the current instance. */
-export function withInstance<T>(world: World, instance: number, run: () => T): T {
+export function withInstance<T>(world: World, instance: number, run: (world: World) => T): T {
   const outer = currentInstance(world);
-  if (instance === outer) return run();
+  if (instance === outer) return run(world);
   makeCurrent(world.clients, instance);
   try {
-    return run();
+    return run(world);
   } finally {
     makeCurrent(world.clients, outer);
   }
@@ -91,11 +91,13 @@ export function forEveryInstance(world: World, run: (instance: number) => void):
 
 /** Like `onEveryTick`, for each instance that is not paused. */
 export function onInstanceTick(run: (world: World) => boolean): void {
-  onEveryTick((world) =>
-    mapInstances(world, (instance) => !isInstancePaused(world, instance) && run(world)).includes(
-      true,
-    ),
-  );
+  // This runs ten times a second, so it avoids the array and the closures of `mapInstances`.
+  onEveryTick((world) => {
+    let isWanted = false;
+    for (let instance = 0, count = instanceCount(world); instance < count; instance++)
+      if (!isInstancePaused(world, instance) && withInstance(world, instance, run)) isWanted = true;
+    return isWanted;
+  });
 }
 
 function makeCurrent(clients: ClientsState, instance: number): void {

@@ -107,9 +107,10 @@ export function createMetrics(shards: number): Metrics {
   };
 }
 
-function emptySecond(): SecondCounts {
-  const okSamples = new Uint32Array(SAMPLES);
-  const latency = new Uint32Array(CLASSES);
+/** @param expired a second whose arrays are reused, because allocating them costs more than a request */
+function emptySecond(expired?: SecondCounts): SecondCounts {
+  const okSamples = expired?.okSamples.fill(0) ?? new Uint32Array(SAMPLES);
+  const latency = expired?.latency.fill(0) ?? new Uint32Array(CLASSES);
   return withCopyLayout({ ok: 0, okSamples, errors: 0, redirects: 0, latency });
 }
 
@@ -118,9 +119,9 @@ function currentSecond(world: World): SecondCounts {
   const { metrics } = world.clients;
   const second = Math.floor(world.nowUs / 1_000_000);
   if (second !== metrics.second) {
-    const isNext = second === metrics.second + 1;
-    metrics.last = isNext ? metrics.now : emptySecond();
-    metrics.now = emptySecond();
+    const { now, last } = metrics;
+    metrics.last = second === metrics.second + 1 ? now : emptySecond(now);
+    metrics.now = emptySecond(last);
     metrics.second = second;
   }
   return metrics.now;

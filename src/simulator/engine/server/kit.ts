@@ -211,7 +211,7 @@ function sortSkippable(kit: ServerKit): void {
   kit.constantGates = fewGates(
     gates.filter(({ isIdle }) => isIdle === undefined).map(({ gate }) => gate),
   );
-  kit.skipTests = [...gates, ...steps].flatMap(({ isIdle }) => isIdle ?? []);
+  kit.skipTests = [...new Set([...gates, ...steps].flatMap(({ isIdle }) => isIdle ?? []))];
   const isMinding = ({ isIdle, dependsOnCommands }: OrderedStep): boolean =>
     isIdle === undefined || dependsOnCommands === true;
   kit.constantSteps = fewSteps(beforeSleep.placed.filter(isMinding).map(({ step }) => step));

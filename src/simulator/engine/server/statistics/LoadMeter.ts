@@ -25,11 +25,11 @@ export interface LoadCounts {
 
 /** The virtual second that is being measured. The server's first event after `endUs` closes it. */
 export interface OpenSecond extends LoadCounts {
-  readonly endUs: number;
-  readonly openedUs: number;
-  readonly cpuBeforeUs: number;
+  endUs: number;
+  openedUs: number;
+  cpuBeforeUs: number;
   /** A uniform sample of the requests' keys. A number stands for a workload key. */
-  readonly keys: (string | number)[];
+  keys: (string | number)[];
 }
 
 export interface ClosedSecond extends Readonly<LoadCounts> {
@@ -56,7 +56,7 @@ export interface SlowCalls extends RepeatEpisode {
 }
 
 export interface LoadMeter {
-  open: OpenSecond;
+  readonly open: OpenSecond;
   closed: ClosedSecond;
   readonly evictions: RepeatEpisode;
   /** Absent until the server evicts a key while its client buffers are crowded. */

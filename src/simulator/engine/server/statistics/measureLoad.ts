@@ -12,7 +12,7 @@ import { simpleCommandUs } from '../MachineProfile.ts';
 import type { ServerState } from '../ServerState.ts';
 import { createEpisode, extendEpisode } from './RepeatEpisode.ts';
 import { findHotspot, updateHotShare } from './hotspots.ts';
-import type { ClosedSecond, LoadMeter, OpenSecond } from './LoadMeter.ts';
+import type { ClosedSecond, LoadCounts, LoadMeter } from './LoadMeter.ts';
 
 /** A share in a sample of this size has a standard error of at most 1.6 percentage points. */
 const SAMPLED_KEYS = 1_024;
@@ -25,13 +25,16 @@ const STILL_BUSY_SHARE = 0.85;
 const COMMANDS_US_MIN = 10_000;
 
 const NO_SLOT_REQUESTS = Array.from({ length: SLOT_BUCKETS }, () => 0);
-const IDLE: ClosedSecond = {
+const NO_COUNTS: Readonly<LoadCounts> = {
   commands: 0,
   reads: 0,
   writes: 0,
   evictions: 0,
   staleReads: 0,
   slots: null,
+};
+const IDLE: ClosedSecond = {
+  ...NO_COUNTS,
   cpuShare: 0,
   busySeconds: 0,
   hotspot: null,
@@ -44,25 +47,26 @@ export function currentMeter(world: World, server: ServerState): LoadMeter {
   return load !== null && world.nowUs < load.open.endUs ? load : beginSecond(world, server);
 }
 
+/** Closes the open second. Its object is reused, because `withCopyLayout` is slow. */
 function beginSecond(world: World, server: ServerState): LoadMeter {
   const closed = lastSecond(world, server);
-  // The counts are written out, because spreading an object here is slow.
-  const open = withCopyLayout<OpenSecond>({
-    commands: 0,
-    reads: 0,
-    writes: 0,
-    evictions: 0,
-    staleReads: 0,
-    slots: null,
-    endUs: (Math.floor(world.nowUs / SECOND_US) + 1) * SECOND_US,
-    openedUs: world.nowUs,
-    cpuBeforeUs: usedCpuUs(world, server),
-    keys: [],
-  });
-  if (server.load !== null) return Object.assign(server.load, { open, closed });
-  return (server.load = withCopyLayout<LoadMeter>({
-    open,
-    closed,
+  const meter = (server.load ??= createMeter());
+  const { open } = meter;
+  meter.closed = closed;
+  open.commands = open.reads = open.writes = open.evictions = open.staleReads = 0;
+  open.slots = null;
+  open.endUs = (Math.floor(world.nowUs / SECOND_US) + 1) * SECOND_US;
+  open.openedUs = world.nowUs;
+  open.cpuBeforeUs = usedCpuUs(world, server);
+  open.keys = [];
+  return meter;
+}
+
+function createMeter(): LoadMeter {
+  const open = { ...NO_COUNTS, endUs: 0, openedUs: 0, cpuBeforeUs: 0, keys: [] };
+  return withCopyLayout<LoadMeter>({
+    open: withCopyLayout(open),
+    closed: IDLE,
     evictions: createEpisode(),
     rejectedWrites: createEpisode(),
     staleReads: createEpisode(),
@@ -70,7 +74,7 @@ function beginSecond(world: World, server: ServerState): LoadMeter {
     slowCalls: new Map(),
     stalls: [],
     droppedClients: 0,
-  }));
+  });
 }
 
 /** An event loop iteration is charged when it begins, so its remaining time is left out. */
