@@ -26,6 +26,7 @@ import { ServingNodes } from './ServingNodes.ts';
 import { hasSkipped } from './skippedWrites.ts';
 import { findHoldersInOtherShards, type HoldersInOtherShards } from './holdersInOtherShards.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
+import type { WriteBatch } from './WriteBatch.ts';
 import { SimilarWrites } from './SimilarWrites.ts';
 import { Ownership } from './ownership/Ownership.ts';
 
@@ -109,6 +110,21 @@ export class WriteClassifier {
     for (let next = serial + 1; this.log.kind(next) === EntryKind.moreKeys; next++)
       status = worse(status, this.statusOfKey(next));
     return status;
+  }
+
+  /**
+   * Returns the log indexes up to which a batch's writes are safe, and up to which they are not lost.
+   * The result is null if `classify` needs more than these two limits.
+   */
+  limitsOf(batch: WriteBatch): readonly [safe: number, held: number] | null {
+    const { history, first, last, slotMin, slotMax } = batch;
+    const { serving } = this;
+    const hasMoves = first <= this.log.lastMove || serving.importers.size > 0;
+    if (hasMoves || this.incomplete.length > 0 || this.ifAnnounced !== null) return null;
+    if (!serving.owners.hasOneOwner(slotMin, slotMax)) return null;
+    const clamp = (serial: number): number => Math.max(first - 1, Math.min(serial, last));
+    const safe = clamp(this.safeUpTo(serving.ownerOf(slotMin), history));
+    return [safe, safe === last ? last : clamp(this.heldUpTo(history))];
   }
 
   /**

@@ -2,7 +2,8 @@
  * Counts the writes of each status, incrementally. The counts for a chunk of the write log are cached
  * until something changes that could affect them. If the data copies have only received new writes,
  * a count examines only those writes, the writes to migrating slots and the ones that were not safe
- * before. The cache is not part of the simulation state.
+ * before. After any other change, it skips the chunks whose writes have kept their status
+ * (`WriteBatch.ts`). The cache is not part of the simulation state.
  */
 import type {
   LedgerSummary,
@@ -15,6 +16,7 @@ import { stalledCopies } from './dataCopies.ts';
 import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts.ts';
 import { explainLoss } from './lossReason.ts';
 import { Ownership } from './ownership/Ownership.ts';
+import { listBatches, type WriteBatch } from './WriteBatch.ts';
 import { WriteClassifier, type CountPurpose } from './WriteClassifier.ts';
 import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
@@ -27,6 +29,8 @@ export interface ChunkCounts extends LossCounts {
    * Number of lost writes whose loss reason is final but has not been stored in the write log yet.
    */
   unrecorded: number;
+  /** Number of lost writes whose loss reason is not final. */
+  provisional: number;
   readonly spans: readonly WriteSpan[];
   /** The index after the last entry that was counted. */
   readonly end: number;
@@ -44,7 +48,15 @@ interface Cached extends WriteCounts {
   readonly layout: readonly unknown[];
 }
 
+/** What the counts of a full chunk were derived from. */
+interface ChunkBasis {
+  readonly batches: readonly WriteBatch[] | null;
+  /** Numbers that determine the status and shard of every write, or null if there are no such numbers. */
+  readonly key: readonly number[] | null;
+}
+
 const cache = new WeakMap<WriteLog, Cached>();
+const bases = new WeakMap<ChunkCounts, ChunkBasis>();
 
 export function summarizeLedger(world: World, counts = countIfAny(world)): LedgerSummary {
   const { acked, staleReads } = world.ledger;
@@ -76,9 +88,7 @@ export function countWrites(
   const classifier = new WriteClassifier(world, ownership, purpose);
   const layout = layoutOf(world, classifier);
   const before = cache.get(log);
-  const isSame =
-    before?.layout.length === layout.length &&
-    layout.every((fact, at) => fact === before.layout[at]);
+  const isSame = before !== undefined && isSameList(before.layout, layout);
   const changed = new ChangedWrites(log, isSame ? before.classifier : null, classifier);
   const firstStart = log.start - (log.start % CHUNK_ENTRIES);
   const skipped = (firstStart - (before?.chunks[0]?.start ?? 0)) / CHUNK_ENTRIES;
@@ -138,13 +148,45 @@ function updateChunk(
   const moved = changed.listMoved(first, from);
   const isSame = known?.version === log.versionAt(start) && start + CHUNK_ENTRIES <= changed.from;
   if (isSame && moved.length === 0) return known;
+  const basis = start + CHUNK_ENTRIES < log.end ? basisOf(world, classifier, start, known) : null;
+  if (known?.version === log.versionAt(start) && isStillValid(known, basis)) return known;
   const isOpen = (serial: number): boolean => classifier.statusOf(serial) !== 'safe';
   const movedSet = new Set(moved);
   const kept = known?.open.filter((serial) => serial < from && !movedSet.has(serial)) ?? [];
   const open = [...kept, ...moved.filter(isOpen)].toSorted((a, b) => a - b);
   for (let serial = from, end = endOfChunk(log, start); serial < end; serial++)
     if (log.kind(serial) === EntryKind.write && isOpen(serial)) open.push(serial);
-  return countChunk(world, classifier, start, open);
+  const counts = countChunk(world, classifier, start, open);
+  if (basis !== null) bases.set(counts, basis);
+  return counts;
+}
+
+function basisOf(
+  { ledger, clients: { slotShard } }: World,
+  classifier: WriteClassifier,
+  start: number,
+  known: ChunkCounts | undefined,
+): ChunkBasis {
+  const batches = (known && bases.get(known)?.batches) ?? listBatches(ledger.log, start);
+  if (batches === null) return { batches, key: null };
+  const key: number[] = [];
+  for (const batch of batches) {
+    const limits = classifier.limitsOf(batch);
+    if (limits === null) return { batches, key: null };
+    key.push(...limits, slotShard[batch.slotMin] as number, slotShard[batch.slotMax] as number);
+  }
+  return { batches, key };
+}
+
+/** A loss reason that the log does not store yet can change even if no status does. */
+function isStillValid(known: ChunkCounts, basis: ChunkBasis | null): boolean {
+  const before = bases.get(known)?.key;
+  if (!before || !basis?.key) return false;
+  return known.unrecorded + known.provisional === 0 && isSameList(before, basis.key);
+}
+
+function isSameList(one: readonly unknown[], other: readonly unknown[]): boolean {
+  return one.length === other.length && one.every((item, at) => item === other[at]);
 }
 
 function endOfChunk(log: WriteLog, start: number): number {
@@ -169,6 +211,7 @@ function countChunk(
     end,
     version,
     unrecorded: 0,
+    provisional: 0,
     spans,
     open,
   };
@@ -186,7 +229,8 @@ function countChunk(
       return;
     }
     countLost(counts, loss.reason, 1);
-    if (loss.isFinal && log.reasonCode(serial) === 0) counts.unrecorded++;
+    if (!loss.isFinal) counts.provisional++;
+    else if (log.reasonCode(serial) === 0) counts.unrecorded++;
   });
   return counts;
 }

@@ -36,6 +36,11 @@ export class SlotMap {
     return this.owners[lastUpTo(this.firsts, slot)] as number;
   }
 
+  /** Whether all slots from `first` to `last` have the same owner. */
+  hasOneOwner(first: number, last: number): boolean {
+    return lastUpTo(this.firsts, first) === lastUpTo(this.firsts, last);
+  }
+
   /** Ascending ranges that cover all slots. */
   get ranges(): readonly OwnedRange[] {
     const { firsts, owners } = this;

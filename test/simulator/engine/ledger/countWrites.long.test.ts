@@ -7,6 +7,10 @@ import {
   type World,
 } from '../../../../src/simulator/engine/index.ts';
 import { countWrites } from '../../../../src/simulator/engine/ledger/countWrites.ts';
+import { DEFAULT_DEPLOYMENTS } from '../../../../src/model/formats/settings/defaultDeployments.ts';
+import { readSettings } from '../../../../src/model/formats/settings/readSettings.ts';
+import { expandSetup } from '../../../../src/model/formats/setup/expandSetup.ts';
+import type { Mode } from '../../../../src/model/protocol/deployment.ts';
 import { OperatedRun } from '../../../support/OperatedRun.ts';
 import { drawFaultedCluster } from '../../../support/randomRuns.ts';
 
@@ -58,3 +62,37 @@ test.each(['redis-7.0', 'valkey-9.1'] as const)(
     expect(countWrites(run.world).total.lost).toBeGreaterThan(0);
   },
 );
+
+/** Cuts the power of each machine in turn, and calls `look` five times a simulated second. */
+function cutPowerInTurn(mode: Mode, settings: string, look: (world: World) => void): void {
+  const base = expandSetup(DEFAULT_DEPLOYMENTS[mode]);
+  const { setup } = readSettings(base, 'rate 400; reads 0', settings);
+  const world = createWorld(setup, createTraceSink(false));
+  runEvents(world, 8_000_000, Infinity);
+  for (const node of [0, 1, 2])
+    for (const type of ['host.powerCut', 'host.powerOn'] as const) {
+      giveInput(world, { type, node });
+      for (let step = 0; step < 40; step++) {
+        runEvents(world, world.nowUs + 200_000, Infinity);
+        look(world);
+      }
+    }
+}
+
+test.each([
+  ['cluster', 'replicas 0; save 5 1'],
+  ['cluster', 'replicas 1'],
+  ['sentinel', 'replicas 2'],
+] as const)('incremental counts are exact during power cuts: %s, %s', (mode, settings) => {
+  cutPowerInTurn(mode, settings, (world) =>
+    expect(countWrites(world).chunks).toEqual(countAfresh(world).chunks),
+  );
+});
+
+test('a failover does not count old writes again if they stay safe', () => {
+  const seen = new Set<unknown>();
+
+  cutPowerInTurn('cluster', 'replicas 1', (world) => seen.add(countWrites(world).chunks[0]));
+
+  expect(seen.size).toBe(1);
+});
