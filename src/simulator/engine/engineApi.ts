@@ -130,7 +130,7 @@ export const engineApi: Engine = {
     rejectedLogins: listRejectedLogins,
     runningScripts: listRunningScripts,
     slotCountOf,
-    mayDropOutages: (world: World) => isNearlyFull(world.availability),
+    mayDropOutages: (world: World) => isNearlyFull(world),
     countWrites: summarizeLedger,
     earlierWrites,
     countLostKeys,

@@ -91,7 +91,7 @@ export function noteServed(world: World, slot: number, startedUs: number, isWrit
     open.firstOkUs = wasIdle(open, startedUs) ? open.lastFailureUs : nowUs;
   if (open !== undefined && (isWrite || !awaitsWrite(world, open))) {
     interruptions.open.delete(shard);
-    keepPeriod(availability, periodOf(world, shard, open, open.firstOkUs));
+    keepPeriod(world, periodOf(world, shard, open, open.firstOkUs));
     const okUs = open.firstOkUs > open.lastFailureUs ? open.firstOkUs : -1;
     if (world.clients.metrics.shardOk[shard] !== 0)
       world.trace.onServed?.({ shard, atUs: nowUs, fromUs: open.fromUs, okUs, ...ownerOf(world) });
@@ -99,7 +99,7 @@ export function noteServed(world: World, slot: number, startedUs: number, isWrit
   if (nowUs - startedUs >= STALL_US) {
     // A series of failures already covers the wait until its first success.
     const stall = stallOf(world, shard, Math.max(startedUs, open?.firstOkUs ?? 0), isWrite);
-    if (stall !== null) keepPeriod(availability, { ...stall, toUs: nowUs });
+    if (stall !== null) keepPeriod(world, { ...stall, toUs: nowUs });
   }
   noteSuccess(interruptions.lastOk, shard, startedUs, nowUs);
   if (isWrite) noteSuccess(interruptions.lastWrite, shard, startedUs, nowUs);
@@ -128,7 +128,7 @@ export function noteFailed(world: World, command: InterruptedCommand, error: str
   const isStale = record.open === null && startedUs >= record.availableSinceUs;
   const open = seriesFor(world, shard, startedUs, isStale);
   if (error !== open.error && open.lastFailureUs - open.fromUs >= PHASE_US_MIN) {
-    keepPeriod(availability, periodOf(world, shard, open, open.lastFailureUs));
+    keepPeriod(world, periodOf(world, shard, open, open.lastFailureUs));
     open.fromUs = open.lastFailureUs;
   }
   open.lastFailureUs = nowUs;
@@ -150,7 +150,7 @@ function seriesFor(world: World, shard: number, startedUs: number, isStale: bool
   if (known !== undefined) {
     const isRepeated = isStale && known.firstStaleUs >= 0 && known.generation === generation;
     if (isRepeated || !wasIdle(known, startedUs)) return known;
-    keepPeriod(availability, periodOf(world, shard, known, known.lastFailureUs));
+    keepPeriod(world, periodOf(world, shard, known, known.lastFailureUs));
   }
   const record = availability.shards[shard] as ShardRecord;
   const series = {
@@ -183,8 +183,7 @@ function affectedFromUs({ unavailableSinceUs }: ShardRecord, startedUs: number):
 export function noteDiscovery(world: World, isWaiting: boolean): void {
   const { interruptions } = world.clients.metrics;
   if (isWaiting === interruptions.discoverySinceUs >= 0) return;
-  for (const period of lateDiscovery(world))
-    keepPeriod(world.availability, { ...period, toUs: world.nowUs });
+  for (const period of lateDiscovery(world)) keepPeriod(world, { ...period, toUs: world.nowUs });
   interruptions.discoverySinceUs = isWaiting ? world.nowUs : -1;
 }
 
@@ -279,7 +278,7 @@ function isPaused(world: World): boolean {
 /** Ends the periods of the current instance, which is about to be paused or removed. */
 export function endInterruptions(world: World): void {
   for (const period of unfinishedInterruptions(world))
-    keepPeriod(world.availability, { ...period, toUs: Math.min(period.toUs, world.nowUs) });
+    keepPeriod(world, { ...period, toUs: Math.min(period.toUs, world.nowUs) });
   world.clients.metrics.interruptions.open.clear();
 }
 

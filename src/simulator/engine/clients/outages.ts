@@ -2,6 +2,7 @@
  * Joins the periods in which a shard was unavailable, and those in which its clients kept failing,
  * into outages. This is the only definition of an outage.
  */
+import { HOUR_US } from '../../../model/base/timeUnits.ts';
 import {
   CLIENT_REASONS,
   STALL_US,
@@ -9,11 +10,14 @@ import {
   type OutagePhase,
   type OutageReason,
 } from '../../../model/protocol/Availability.ts';
+import type { World } from '../kernel/World.ts';
 import type { AvailabilityState, OutagePeriod } from './AvailabilityState.ts';
 
-/** The number of finished periods that a run keeps, in addition to `PERIODS_PER_SHARD` for each shard. */
+/** The number of finished periods that a run keeps, in addition to those for each shard and hour. */
 const PERIODS_MAX = 1_024;
 const PERIODS_PER_SHARD = 8;
+/** A machine's failure needs about 3 to 7 periods with three shards. This is enough for several an hour. */
+const PERIODS_PER_HOUR = 128;
 
 /** These reasons only delay a command. */
 const DELAYS: ReadonlySet<OutageReason> = new Set(['frozen', 'busy', 'clientsPaused']);
@@ -108,33 +112,63 @@ function isShortDelay({ fromUs, toUs, periods }: Run): boolean {
   return refusals.reduce((sum, one) => sum + one.toUs - one.fromUs, 0) < HANDOVER_US;
 }
 
-function limitOf({ shards }: AvailabilityState): number {
-  return PERIODS_MAX + PERIODS_PER_SHARD * shards.length;
+type ObservedRun = Pick<World, 'availability' | 'nowUs'>;
+
+function limitOf({ availability, nowUs }: ObservedRun): number {
+  const hours = Math.floor(nowUs / HOUR_US);
+  return PERIODS_MAX + PERIODS_PER_SHARD * availability.shards.length + PERIODS_PER_HOUR * hours;
 }
 
 /** Whether so many periods are stored that the shortest outages may soon be dropped. */
-export function isNearlyFull(state: AvailabilityState): boolean {
-  return state.ended.length > 0.75 * limitOf(state);
+export function isNearlyFull(world: ObservedRun): boolean {
+  return world.availability.ended.length > 0.75 * limitOf(world);
 }
 
-/** Stores a finished period. Above the limit, the shortest outages are dropped. */
-export function keepPeriod(state: AvailabilityState, period: OutagePeriod): void {
+/**
+ * Stores a finished period. Above the limit, the periods that affect no outage are dropped, and then
+ * the shortest outages, until half of the limit is left.
+ */
+export function keepPeriod(world: ObservedRun, period: OutagePeriod): void {
   if (period.toUs <= period.fromUs) return;
-  const limit = limitOf(state);
+  const state = world.availability;
+  const limit = limitOf(world);
   if (state.ended.push(period) <= limit) return;
+  const covered = new Set(runsByOwners(state.ended).flat().flatMap(findCoveredPeriods));
+  state.ended = state.ended.filter((one) => !covered.has(one));
+  if (state.ended.length > limit / 2) dropShortestOutages(state, limit / 2);
+}
+
+/**
+ * Returns the clients' periods that lie within a period in which their shard was unavailable. They are
+ * neither a phase of the outage (see `phasesOf`) nor the reason why it counts (see `isShortDelay`).
+ */
+function findCoveredPeriods({ periods }: Run): readonly OutagePeriod[] {
+  let coveredUs = 0;
+  return periods.filter(({ reason, fromUs, toUs }) => {
+    if (CLIENT_REASONS.includes(reason)) return toUs <= coveredUs;
+    if (toUs - fromUs >= STALL_US) coveredUs = toUs;
+    return false;
+  });
+}
+
+function dropShortestOutages(state: AvailabilityState, periodsKept: number): void {
   // The latest run of a shard may be the beginning of an ongoing outage.
-  const weighed = [...Map.groupBy(state.ended, ownersOf).values()].flatMap((periods) =>
-    runsOf(periods).map((run, at, runs) => ({
+  const weighed = runsByOwners(state.ended).flatMap((runs) =>
+    runs.map((run, at) => ({
       run,
       weight: runs[at + 1]?.shard === run.shard ? run.toUs - run.fromUs : Number.MAX_SAFE_INTEGER,
     })),
   );
   state.ended = [];
   for (const { run, weight } of weighed.toSorted((a, b) => b.weight - a.weight)) {
-    if (state.ended.length < limit / 2 || weight === Number.MAX_SAFE_INTEGER)
+    if (state.ended.length < periodsKept || weight === Number.MAX_SAFE_INTEGER)
       state.ended.push(...shortened(run));
     else state.completeFromUs = Math.max(state.completeFromUs, run.toUs);
   }
+}
+
+function runsByOwners(periods: readonly OutagePeriod[]): readonly (readonly Run[])[] {
+  return [...Map.groupBy(periods, ownersOf).values()].map(runsOf);
 }
 
 /** Identifies the instances of the clients that had a period. */

@@ -57,11 +57,12 @@ function noteStartupPhase(record: ShardRecord, found: FoundShard, atUs: number):
 }
 
 function endStartup(
-  { availability }: World,
+  world: World,
   shard: number,
   found: FoundShard | undefined,
   atUs: number,
 ): void {
+  const { availability } = world;
   const record = availability.shards[shard] as ShardRecord;
   const isOverdue = found !== undefined && atUs >= availability.startupDueUs;
   record.startupEndUs = isOverdue ? availability.startupFromUs : atUs;
@@ -74,23 +75,24 @@ function endStartup(
     const startOf = (at: number): number =>
       Math.max(record.startupEndUs, at === 0 ? 0 : (phases[at]?.fromUs ?? 0));
     for (const [at, phase] of phases.slice(0, -1).entries())
-      keepPeriod(availability, { ...phase, shard, fromUs: startOf(at), toUs: startOf(at + 1) });
+      keepPeriod(world, { ...phase, shard, fromUs: startOf(at), toUs: startOf(at + 1) });
     openPeriod(record, found, startOf(phases.length - 1));
   }
   record.startupPhases = [];
 }
 
 function recordShard(
-  { availability }: World,
+  world: World,
   shard: number,
   found: FoundShard | undefined,
   atUs: number,
 ): void {
+  const { availability } = world;
   const record = availability.shards[shard] as ShardRecord;
   const { open } = record;
   if (isSamePhase(open ?? undefined, found)) return;
   if (open !== null) {
-    keepPeriod(availability, { ...open, shard, toUs: atUs });
+    keepPeriod(world, { ...open, shard, toUs: atUs });
     record.open = null;
     record.availableSinceUs = atUs;
   }

@@ -118,7 +118,7 @@ export function endService(world: World, lab: Lab, next: DeploymentStage, atUs: 
   lab.serviceUntilUs = atUs;
   availability.ended = availability.ended.filter(({ fromUs }) => fromUs < atUs);
   for (const [shard, { open }] of availability.shards.entries()) {
-    if (open !== null) keepPeriod(availability, { ...open, shard, toUs: atUs });
+    if (open !== null) keepPeriod(world, { ...open, shard, toUs: atUs });
     availability.shards[shard] = { ...startedShard(), startupEndUs: -1 };
   }
   forEveryInstance(world, () => world.clients.metrics.interruptions.open.clear());
