@@ -12,6 +12,7 @@ import { deflateRawSync, gzipSync, inflateRawSync } from 'node:zlib';
 import { measureCheck } from './benchmarks/checkBenchmark.ts';
 import { measureCheckpoint, measureIdle, measureLoad } from './benchmarks/engineBenchmarks.ts';
 import { measureLargeCluster } from './benchmarks/largeHostBenchmark.ts';
+import { measureDays } from './benchmarks/dayBenchmark.ts';
 import { measureLostShard, measureScenarios } from './benchmarks/diagnosisBenchmark.ts';
 import { measureComplexity, measureExecution } from './benchmarks/executionBenchmarks.ts';
 import { measureFrame, measureSeek } from './benchmarks/hostBenchmarks.ts';
@@ -43,6 +44,8 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   quick: { kind: 'flag' },
   /** First port for the real Sentinels and their nodes. Defaults to any free port. */
   port: { kind: 'number', min: 1, max: 60_000 },
+  /** The length of the runs of the section `day`, in simulated days. Defaults to 1. */
+  days: { kind: 'number', min: 1, max: 30 },
   /**
    * A commit to compare with. If given, the script reports the relative speed of idle clusters
    * instead of absolute results.
@@ -205,8 +208,9 @@ function size(): Figures[] {
     .map((file) => ({ file, gzipKb: gzipSync(readFileSync(join(folder, file))).length / 1000 }));
 }
 
-const sectionsOf = (quick: boolean, port: number): Record<string, () => unknown> => ({
+const sectionsOf = (quick: boolean, port: number, days: number): Record<string, () => unknown> => ({
   idle: () => idle(quick),
+  day: () => measureDays(quick ? 2 : 24 * days, cpuNow),
   large: () =>
     LARGE_CASES.flatMap((what) =>
       measureLarge(quick ? 100 : 500, what, cpuNow, () => collectedHeap() / 1e6),
@@ -255,10 +259,14 @@ const sectionsOf = (quick: boolean, port: number): Record<string, () => unknown>
 });
 
 async function main(words: readonly string[]): Promise<number> {
-  const values = Object.keys(sectionsOf(false, 0));
+  const values = Object.keys(sectionsOf(false, 0, 1));
   const options = readOptions(words, { ...SPECS, only: { kind: 'text', values } });
   if (typeof options['beside'] === 'string') return compareWith(options['beside']);
-  const sections = sectionsOf(options['quick'] === true, Number(options['port'] ?? 0));
+  const sections = sectionsOf(
+    options['quick'] === true,
+    Number(options['port'] ?? 0),
+    Number(options['days'] ?? 1),
+  );
   const results: Figures = {};
   for (const [name, measure] of Object.entries(sections)) {
     if (options['only'] !== undefined && options['only'] !== name) continue;
