@@ -2,10 +2,13 @@
  * Compares `busMessagesPerSecond` and `busBytesPerSecond` with idle clusters of real Valkey 9.1 servers,
  * which report their bytes in CLUSTER INFO. It exits with 1 if any figure differs by more than 10 %.
  *
+ * Run it on an idle machine. At a short timeout, a delay of a few milliseconds lets gossip replace many
+ * PINGs, so each line also shows how long the real servers waited for a CPU whenever they woke up.
+ *
  *   node scripts/runNode.mjs tools/fidelity/compareBusTraffic.ts [--first-port 5500]
  */
 import { execFile } from 'node:child_process';
-import { mkdtempDisposableSync } from 'node:fs';
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -36,7 +39,7 @@ const BUS_OFFSET = 10_000;
 const METRICS = ['busMessagesPerSecond', 'busBytesPerSecond'] as const;
 const FIELDS = ['cluster_stats_messages_sent', 'cluster_stats_bytes_sent'];
 
-/** Messages and bytes, per node and second. */
+/** Messages and bytes per node and second, followed for real servers by their mean wait for a CPU in ms. */
 type Rates = readonly number[];
 
 function simulate(nodes: number, timeoutMs: number, seed: number): Rates {
@@ -58,17 +61,30 @@ async function cli(...args: readonly string[]): Promise<string> {
   return (await promisify(execFile)(serverProgram(SERVER, 'cli'), args)).stdout;
 }
 
+/** The nanoseconds for which a process has waited for a CPU, and how often it has run. Only Linux reports them. */
+function readScheduling(pid: number | undefined): readonly [waitedNs: number, runs: number] {
+  const path = `/proc/${pid}/schedstat`;
+  const [, waitedNs, runs] = existsSync(path) ? readFileSync(path, 'utf8').split(' ') : [];
+  return [Number(waitedNs), Number(runs)];
+}
+
 /** Each node is timed separately, because reading all of them takes a while. */
 async function measureNode(port: number): Promise<Rates> {
-  const read = async () => {
+  const pid = numericFieldsOf(await cli('-p', String(port), 'INFO', 'server')).get('process_id');
+  const read = async (): Promise<readonly number[]> => {
     const fields = numericFieldsOf(await cli('-p', String(port), 'CLUSTER', 'INFO'));
-    return { counts: FIELDS.map((name) => fields.get(name) ?? NaN), atMs: performance.now() };
+    return [
+      performance.now(),
+      ...readScheduling(pid),
+      ...FIELDS.map((name) => fields.get(name) ?? NaN),
+    ];
   };
   const first = await read();
   await sleep(MEASURED_S * 1_000);
-  const last = await read();
-  const seconds = (last.atMs - first.atMs) / 1_000;
-  return last.counts.map((count, at) => (count - (first.counts[at] ?? NaN)) / seconds);
+  const [ms = 0, waitedNs = 0, runs = 0, ...counts] = (await read()).map(
+    (one, at) => one - (first[at] ?? NaN),
+  );
+  return [...counts.map((count) => (1_000 * count) / ms), waitedNs / runs / 1e6];
 }
 
 async function measureReal(nodes: number, timeoutMs: number, firstPort: number): Promise<Rates> {
@@ -92,11 +108,13 @@ async function measureReal(nodes: number, timeoutMs: number, firstPort: number):
 }
 
 function meanOf(all: readonly Rates[]): Rates {
-  return METRICS.map((_, at) => all.reduce((sum, one) => sum + (one[at] ?? NaN), 0) / all.length);
+  return (all[0] ?? []).map(
+    (_, at) => all.reduce((sum, one) => sum + (one[at] ?? NaN), 0) / all.length,
+  );
 }
 
 async function compare(firstPort: number): Promise<void> {
-  console.log('nodes\ttimeout\tmetric\treal\tsimulated\tdifference');
+  console.log('nodes\ttimeout\tmetric\treal\tsimulated\tdifference\tCPU wait');
   for (const timeoutMs of TIMEOUTS_MS)
     for (const nodes of SIZES) {
       const real = await measureReal(nodes, timeoutMs, firstPort);
@@ -106,7 +124,7 @@ async function compare(firstPort: number): Promise<void> {
         const percent = 100 * (figures[1] / figures[0] - 1);
         if (!(Math.abs(percent) <= TOLERANCE_PERCENT)) process.exitCode = 1;
         const cells = [...figures.map((one) => one.toFixed(2)), `${percent.toFixed(1)} %`];
-        console.log([nodes, timeoutMs, name, ...cells].join('\t'));
+        console.log([nodes, timeoutMs, name, ...cells, `${real.at(-1)?.toFixed(2)} ms`].join('\t'));
       }
     }
 }
