@@ -5,7 +5,7 @@
  * Run it on an idle machine. At a short timeout, a delay of a few milliseconds lets gossip replace many
  * PINGs, so each line also shows how long the real servers waited for a CPU whenever they woke up.
  *
- *   node scripts/runNode.mjs tools/fidelity/compareBusTraffic.ts [--first-port 5500]
+ *   npm run bus-traffic -- [--first-port 5500]
  */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';

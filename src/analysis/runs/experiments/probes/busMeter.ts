@@ -4,8 +4,10 @@ import type { MetricMeter, ProbedRun } from './MetricMeter.ts';
 
 /** Measures what all nodes send on the cluster bus, divided by the time for which they ran. */
 export function busMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter {
-  const { busSent, nodeCount } = engine.observers;
-  const previous = Array.from({ length: nodeCount(world) }, (_, node) => busSent(world, node));
+  const { observers } = engine;
+  const previous = Array.from({ length: observers.nodeCount(world) }, (_, node) =>
+    observers.busSent(world, node),
+  );
   const total = { messages: 0, bytes: 0, runningUs: 0 };
   let sampledUs = world.nowUs;
   const add = (now: BusSent, before: BusSent | undefined): void => {
@@ -17,8 +19,8 @@ export function busMeter({ sandbox: { engine, world } }: ProbedRun): MetricMeter
   };
   return {
     sample() {
-      for (let node = 0; node < nodeCount(world); node++) {
-        const now = busSent(world, node);
+      for (let node = 0; node < observers.nodeCount(world); node++) {
+        const now = observers.busSent(world, node);
         add(now, previous[node]);
         previous[node] = now;
       }

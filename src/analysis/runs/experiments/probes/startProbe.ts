@@ -16,11 +16,11 @@ import { stalenessMeter } from './stalenessMeter.ts';
 
 export interface RunProbe {
   /** Call this after every simulated second. It does nothing once the window has ended. */
-  sample(): void;
+  readonly sample: () => void;
   /** Freezes the metrics that describe the measured time. Further calls do nothing. */
-  endWindow(): void;
+  readonly endWindow: () => void;
   /** Ends the window if it is still open, and adds the metrics that judge losses. */
-  read(last: RunSummary): Pick<RunMetrics, 'probed'>;
+  readonly read: (last: RunSummary) => Pick<RunMetrics, 'probed'>;
 }
 
 const METERS: Readonly<Record<RequestedMetricName, (run: ProbedRun) => MetricMeter>> = {
