@@ -67,7 +67,9 @@ test('five actions lead from the first screen to a plot with two factors', async
   });
 
   await test.step('the plot offers more seeds', async () => {
-    await page.getByRole('combobox', { name: t('runs.seedsPerPoint') }).selectOption('60');
-    await expect(verdict).toContainText('720');
+    await ui.buttonOf(page, t('runs.allExperiments')).click();
+    await ui.buttonOf(page, new RegExp(t('runs.gallery_timeout'))).click();
+    await ui.buttonOf(page, t('runs.moreSeeds')).click();
+    await expect(verdict).toContainText('300 runs');
   });
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
-import { writeQuestionLink } from '../../src/model/formats/questions/questionFile.ts';
+import { writeQuestionLink } from '../../src/model/formats/questions/questionLink.ts';
 import { writePairLink } from '../../src/model/formats/runs/pairLink.ts';
 import { STANDALONE_SETUP } from '../../src/model/formats/setup/sentinelSetup.ts';
 import { expandSetup } from '../../src/model/formats/setup/expandSetup.ts';

@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
 import { packBranch } from '../../src/model/formats/lessons/recordedBranches.ts';
 import { writeLesson } from '../../src/model/formats/lessons/writeLesson.ts';
-import { writeQuestionLink } from '../../src/model/formats/questions/questionFile.ts';
+import { writeQuestionLink } from '../../src/model/formats/questions/questionLink.ts';
 import { writePairLink } from '../../src/model/formats/runs/pairLink.ts';
 import type { TimedInput } from '../../src/model/protocol/WorldInput.ts';
 import { findPlanted, plantedPasswords } from '../support/plantedPasswords.ts';

@@ -5,7 +5,7 @@
  */
 import { expect } from '@playwright/test';
 import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
-import { writeQuestionLink } from '../../src/model/formats/questions/questionFile.ts';
+import { writeQuestionLink } from '../../src/model/formats/questions/questionLink.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { SLOTS } from '../../src/content/lessons/cluster/slots.ts';
 import { LEARN_START } from '../published/publishedSite.ts';

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { planRuns, readChoices } from '../../src/analysis/runs/experiments/planRuns.ts';
 import {
   readQuestionFile,
-  readQuestionLink,
   writeQuestionFile,
   writeWithOlderNames,
 } from '../../src/model/formats/questions/questionFile.ts';
+import { readQuestionLink } from '../../src/model/formats/questions/questionLink.ts';
 import { KEPT_QUESTIONS } from './keptRuns.ts';
 
 test.each(KEPT_QUESTIONS)(

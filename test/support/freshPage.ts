@@ -5,7 +5,7 @@ import { compareStore } from '../../src/page/store/compare/compare.ts';
 import { classStore } from '../../src/page/store/homework/classResults.ts';
 import { assignmentFormStore } from '../../src/page/store/homework/openHomework.ts';
 import { layoutStore } from '../../src/page/store/layout.ts';
-import { manyRunsStore } from '../../src/page/store/manyRuns/manyRuns.ts';
+import { manyRunsStore } from '../../src/page/store/manyRuns/manyRunsStore.ts';
 import { noticeStore } from '../../src/page/store/notices.ts';
 import { settingsStore } from '../../src/page/store/settings.ts';
 import { fileDraftStore } from '../../src/page/store/terminal/fileDrafts.ts';

@@ -3,7 +3,7 @@
  * units. `stepUs` is the finest resolution to show.
  */
 import { groupDigits } from './groupDigits.ts';
-import { SECOND_US } from './timeUnits.ts';
+import { HOUR_US, MINUTE_US, SECOND_US } from './timeUnits.ts';
 
 /** Formats virtual time as `00:12.480`, with hours only when needed. */
 export function formatClock(atUs: number, stepUs = 1_000): string {
@@ -43,7 +43,13 @@ export function formatShortTime(us: number): string {
   return formatDuration(us).replace(/\.0+(?= )|(?<=\.\d)0(?= )/, '');
 }
 
-/** Formats the time until an event, rounded up to whole seconds: `10 s`, `2 min 40 s`. */
+/** Formats a chosen length of time in the largest unit that divides it: `90 s`, `10 min`, `24 h`. */
+export function formatSpan(us: number): string {
+  if (us > 0 && us % HOUR_US === 0) return `${us / HOUR_US} h`;
+  return us > 0 && us % MINUTE_US === 0 ? `${us / MINUTE_US} min` : `${us / SECOND_US} s`;
+}
+
+/** Formats the time until an event,rounded up to whole seconds: `10 s`, `2 min 40 s`. */
 export function formatCountdown(us: number): string {
   const seconds = Math.max(1, Math.ceil(us / SECOND_US));
   return seconds < 100 ? `${seconds} s` : longDuration(seconds * SECOND_US);

@@ -14,6 +14,7 @@ export const TIME_UNITS: Units = {
   ...named(1e6, 's sec secs second seconds 秒'),
   ...named(6e7, 'm min mins minute minutes 分钟'),
   ...named(3.6e9, 'h hr hour hours 小时'),
+  ...named(8.64e10, 'd day days 天'),
 };
 
 /** Size units, in bytes. As in redis.conf, `k` is 1000 bytes and `kb` is 1024. */
@@ -38,7 +39,9 @@ export const BANDWIDTH_UNITS: Units = {
 
 /** Regex fragments without capturing groups, for use in larger patterns. */
 export const NUMBER = String.raw`(?:\d{1,3}(?:[,_]\d+)+|\d*\.\d+|\d+)`;
+/** It lacks `d`, because a D after the time of a fault is the name of a node. */
 export const TIME_UNIT = `(?:${Object.keys(TIME_UNITS)
+  .filter((name) => name !== 'd')
   .toSorted((a, b) => b.length - a.length)
   .join('|')})`;
 

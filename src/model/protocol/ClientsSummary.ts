@@ -127,3 +127,13 @@ export function pausedInstances({ instances = [] }: ClientsSummary): readonly nu
     pausedSinceUs === null ? [] : instance,
   );
 }
+
+/** The workload's results for one simulated second, from `second - 1` to `second`. */
+export interface ClientSecond extends SecondDetails {
+  readonly second: number;
+  readonly ok: number;
+  readonly errors: number;
+  readonly redirects: number;
+  readonly latencyP50Us: number;
+  readonly latencyP99Us: number;
+}

@@ -12,6 +12,11 @@ export interface RunPlan {
   readonly faultUs: number;
   /** The failure detection time: the node timeout, or the Sentinels' down-after-milliseconds. */
   readonly noticeUs: number;
+  /**
+   * The length of the measured period, which begins at `faultUs`. After it, every fault is repaired.
+   * Without it, a run is measured until it has settled.
+   */
+  readonly durationUs?: number;
   /** For each run, its inputs from `faultUs` on. */
   readonly scripts: readonly (readonly TimedInput[])[];
   /** The metrics to measure among those that a run has only on request. */
@@ -52,7 +57,20 @@ export const OUTAGE_PARTS = [
 export type OutagePart = (typeof OUTAGE_PARTS)[number];
 export type OutageParts = Readonly<Record<OutagePart, number>>;
 
-/** The harm and the other metrics of one run, from its first fault until it converged. */
+export type Period = readonly [fromUs: number, toUs: number];
+
+/** What happened in a run that has a duration. */
+export interface MeasuredWindow {
+  readonly period: Period;
+  /** The longest of the periods in which some shard had an outage, in time order. */
+  readonly outages: readonly Period[];
+  /** The start of the longest outage of one shard, or null if there was no outage. */
+  readonly longestOutageAtUs: number | null;
+  /** The inputs that ended the remaining faults after the period. */
+  readonly repairs: readonly TimedInput[];
+}
+
+/** The harm and the other metrics of one run,from its first fault until it converged. */
 export interface RunMetrics extends Harm {
   /** The time at which the run was measured. */
   readonly endUs: number;
@@ -74,6 +92,7 @@ export interface RunMetrics extends Harm {
    * infinite one is null, as in JSON. The shard files of earlier releases lack this field.
    */
   readonly probed?: Readonly<Record<string, number | null>>;
+  readonly window?: MeasuredWindow;
   /** The inputs that had no effect, each with its index in the script and the reason in English. */
   readonly refusals: readonly {
     readonly input: number;

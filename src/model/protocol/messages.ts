@@ -5,7 +5,6 @@
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
 import type { TrialPlan, TrialResult } from './Trial.ts';
-import type { SecondDetails } from './ClientsSummary.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
 import type { Diagnosis } from './Diagnosis.ts';
@@ -42,6 +41,7 @@ import type { ProgramSignal } from './programWatch.ts';
 import type { InspectRequests } from './Inspection.ts';
 import type { TerminalRequests, TerminalUpdate } from './terminal/TerminalView.ts';
 import type { ConsoleForecast } from './ConsoleState.ts';
+import type { ClientSecond } from './ClientsSummary.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -304,21 +304,13 @@ export interface ConsoleReply {
   readonly hint?: ServerHint;
 }
 
-/** The workload's results for one simulated second, from `second - 1` to `second`. */
-export interface ClientSecond extends SecondDetails {
-  readonly second: number;
-  readonly ok: number;
-  readonly errors: number;
-  readonly redirects: number;
-  readonly latencyP50Us: number;
-  readonly latencyP99Us: number;
-}
-
 /** Maps each event name to its payload type. */
 export interface HostEvents {
   'host.ready': { readonly protocolVersion: number; readonly engineVersion: number };
   /** The host has replaced its run. All later events describe the new one. */
   'run.replaced': null;
+  /** The finished share of the `run.measure` request that the host is working on. */
+  'measure.progress': number;
   'transport.state': TransportState;
   /** A display frame. Its buffer is transferred to the page, and returned with `frame.return`. */
   frame: { readonly buffer: ArrayBuffer };

@@ -24,10 +24,10 @@ export class ThreadPool<Job, Answer> {
   }
 
   /** Starts another thread if none is idle. The promise is rejected if the thread throws or its program hangs. */
-  async run(job: Job): Promise<Answer> {
+  async run(job: Job, onProgress?: (share: number) => void): Promise<Answer> {
     const thread = this.idle.pop() ?? this.start();
     thread.postMessage(job);
-    const answer = await answerOf<Answer>(thread);
+    const answer = await answerOf<Answer>(thread, onProgress);
     this.idle.push(thread);
     return answer;
   }
@@ -45,23 +45,27 @@ export class ThreadPool<Job, Answer> {
   }
 }
 
-function answerOf<Answer>(thread: Worker): Promise<Answer> {
+type ThreadMessage<Answer> =
+  | ProgramSignal
+  | { readonly share: number }
+  | { readonly answer: Answer };
+
+function answerOf<Answer>(thread: Worker, onProgress?: (share: number) => void): Promise<Answer> {
   let watchdog: NodeJS.Timeout | undefined;
   return new Promise<Answer>((resolve, reject) => {
-    thread
-      .on('error', reject)
-      .on('message', (message: ProgramSignal | { readonly answer: Answer }) => {
-        clearInterval(watchdog);
-        if ('answer' in message) return resolve(message.answer);
-        if (message.source === null) return;
-        let silentMs = 0;
-        watchdog = setInterval(() => {
-          silentMs += TICK_MS;
-          if (silentMs < PROGRAM_SILENCE_MS) return;
-          void thread.terminate();
-          reject(new Error(PROGRAM_HUNG.text));
-        }, TICK_MS);
-      });
+    thread.on('error', reject).on('message', (message: ThreadMessage<Answer>) => {
+      if ('share' in message) return onProgress?.(message.share);
+      clearInterval(watchdog);
+      if ('answer' in message) return resolve(message.answer);
+      if (message.source === null) return;
+      let silentMs = 0;
+      watchdog = setInterval(() => {
+        silentMs += TICK_MS;
+        if (silentMs < PROGRAM_SILENCE_MS) return;
+        void thread.terminate();
+        reject(new Error(PROGRAM_HUNG.text));
+      }, TICK_MS);
+    });
   }).finally(() => {
     clearInterval(watchdog);
     thread.removeAllListeners('message').removeAllListeners('error');
@@ -73,6 +77,11 @@ export function serveJobs<Job>(work: (job: Job) => unknown): void {
   const serve = async (job: Job): Promise<void> =>
     parentPort?.postMessage({ answer: await work(job) });
   parentPort?.on('message', (job: Job) => void serve(job));
+}
+
+/** Reports the finished share of the present job. */
+export function postProgress(share: number): void {
+  parentPort?.postMessage({ share });
 }
 
 /** Tells the pool's watchdog whether this thread may be running a user's program. */

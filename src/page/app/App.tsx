@@ -5,7 +5,7 @@ import { useT } from '../views/shared/language/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { layoutOf, challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { editedLessonStore } from '../store/lessonEditor/editedLesson.ts';
-import { useLayout, usePlace } from '../store/layout.ts';
+import { useLayout } from '../store/layout.ts';
 import { lazyComponent, onDemandComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
 import { useHasTopBar } from '../views/shared/runData/useHasTopBar.ts';
@@ -28,6 +28,7 @@ import { unsavedScreensStore } from '../store/work/unsavedScreens.ts';
 import { workStatusStore } from '../store/work/workStatus.ts';
 import { HTML_FILE } from '../store/htmlFile.ts';
 import { useRun, useScopedStore, useWorkspace } from '../store/session/context.ts';
+import { usePlace } from '../store/places.ts';
 
 const CrashNotice = lazyComponent(() =>
   import('./notices/CrashNotice.tsx').then((part) => part.CrashNotice),

@@ -1,4 +1,4 @@
-import { readQuestionLink } from '../../model/formats/questions/questionFile.ts';
+import { readQuestionLink } from '../../model/formats/questions/questionLink.ts';
 import { copyText } from '../store/clipboard.ts';
 import { notify } from '../store/notices.ts';
 import { markExported, type UnsavedScreen } from '../store/work/unsavedScreens.ts';

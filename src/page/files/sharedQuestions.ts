@@ -1,14 +1,11 @@
 /** Exports and imports experiment definitions (`Question`) as links and files. */
 import type { Question } from '../../model/formats/questions/Question.ts';
-import {
-  readQuestionFile,
-  readQuestionLink,
-  writeQuestionFile,
-  writeQuestionLink,
-} from '../../model/formats/questions/questionFile.ts';
+import { readQuestionFile, writeQuestionFile } from '../../model/formats/questions/questionFile.ts';
+import { readQuestionLink, writeQuestionLink } from '../../model/formats/questions/questionLink.ts';
 import { openDialog, setDialogLink } from '../store/layout.ts';
 import { notify } from '../store/notices.ts';
-import { manyRunsStore, openQuestion } from '../store/manyRuns/manyRuns.ts';
+import { manyRunsStore } from '../store/manyRuns/manyRunsStore.ts';
+import { openQuestion } from '../store/manyRuns/manyRuns.ts';
 import { markExported } from '../store/work/unsavedScreens.ts';
 import { downloadJson } from './downloadJson.ts';
 import type { Workspace } from '../store/session/session.ts';

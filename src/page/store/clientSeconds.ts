@@ -2,9 +2,10 @@
  * The per-second client statistics received from the simulation worker, for use by charts. Stored
  * outside React.
  */
-import type { ClientSecond, HostEvents } from '../../model/protocol/messages.ts';
+import type { HostEvents } from '../../model/protocol/messages.ts';
 import type { RunSession } from './session/session.ts';
 import { perRun } from './session/scoped.ts';
+import type { ClientSecond } from '../../model/protocol/ClientsSummary.ts';
 
 type Listener = (update: HostEvents['clients.seconds']) => void;
 

@@ -43,8 +43,6 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['learn', 'test', 'runs', 'compare', 'assignment', 'classTable'] as const;
-/** The top bar's places. Each but the playground is one of `OVERLAYS`. */
-export const PLACES = ['play', 'learn', 'runs', 'test'] as const;
 /** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`, and `console` is the workbench. */
 const DOCKS = ['nodes', 'console'] as const;
 const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
@@ -74,7 +72,7 @@ export type TrackName = (typeof TRACKS)[number];
 export type NodePane = (typeof NODE_PANES)[number];
 export type WorkbenchPart = (typeof WORKBENCH_PARTS)[number];
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
-export type PlaceName = (typeof PLACES)[number];
+
 export type DialogName = (typeof DIALOGS)[number];
 
 export interface LayoutState {
@@ -333,27 +331,24 @@ export function setPresenting(isPresenting: boolean): void {
   layoutStore.setState({ isPresenting, isTimelineExpanded });
 }
 
-const NO_LINK = { dialogLink: null, hasLinkSecret: false };
+export const NO_LINK = { dialogLink: null, hasLinkSecret: false };
+
+/** The address of the gallery of experiments. */
+export const GALLERY_LINK = 'experiments';
+
+export function isGalleryOpen({ dialog, dialogLink }: LayoutState): boolean {
+  return dialog === 'runs' && dialogLink === GALLERY_LINK;
+}
 
 export function openDialog(dialog: DialogName | null): void {
   const previous = layoutStore.getState().dialog;
-  if (dialog === previous) return;
+  if (dialog === previous && !isGalleryOpen(layoutStore.getState())) return;
+
   const isFromTest = previous === 'test' && (dialog === 'runs' || dialog === 'compare');
   layoutStore.setState({ dialog, isFromTest, ...NO_LINK, setupSection: null });
 }
 
-export function usePlace(): PlaceName {
-  return useLayout(({ dialog }) => PLACES.find((place) => place === dialog) ?? 'play');
-}
-
-/** Unlike `openDialog`, this does not take the tested deployment along from Test. */
-export function openPlace(place: Exclude<PlaceName, 'learn'>): void {
-  const dialog = place === 'play' ? null : place;
-  if (dialog !== layoutStore.getState().dialog)
-    layoutStore.setState({ dialog, isFromTest: false, ...NO_LINK, setupSection: null });
-}
-
-/** Closes Compare or Many runs, and shows the page that has opened it. */
+/** Closes Compare or Many runs,and shows the page that has opened it. */
 export function leaveDialog(): void {
   openDialog(layoutStore.getState().isFromTest ? 'test' : null);
 }

@@ -3,7 +3,7 @@
  * second is first simulated. This lets charts show periods that the user never watched, because a
  * seek skipped them or a shared link opened at a later time.
  */
-import type { ClientSecond } from '../../model/protocol/messages.ts';
+import type { ClientSecond } from '../../model/protocol/ClientsSummary.ts';
 
 /**
  * Maximum number of seconds to keep, which is more than the charts show. Older entries are dropped.

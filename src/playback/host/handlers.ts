@@ -81,7 +81,12 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.momentsAhead': withRun(onMomentsAhead),
   'run.result': onRunResult,
   'run.trial': (context, payload, reply) => reply(playTrial(context.engine, payload)),
-  'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
+  'run.measure': ({ engine, port }, payload, reply) =>
+    reply(
+      measureRuns(engine, payload, (share) =>
+        port.post({ kind: 'event', name: 'measure.progress', payload: share }, []),
+      ),
+    ),
   'run.diagnose': withDiagnosis('run.diagnose'),
   'run.resilience': withDiagnosis('run.resilience'),
   'run.upgrade': withDiagnosis('run.upgrade'),

@@ -18,12 +18,7 @@ import type { Availability } from '../../model/protocol/Availability.ts';
 import type { EngineFailure, Recording, ServiceStatus } from './index.ts';
 import type { CommandHelp } from '../../model/protocol/CommandHelp.ts';
 import type { InspectAnswer, InspectTopic, SlotAnswer } from '../../model/protocol/Inspection.ts';
-import type {
-  ClientSecond,
-  ConsoleReply,
-  DryRunResult,
-  RequestError,
-} from '../../model/protocol/messages.ts';
+import type { ConsoleReply, DryRunResult, RequestError } from '../../model/protocol/messages.ts';
 import type { ViewSubscription } from '../../model/protocol/ViewSubscription.ts';
 import type { CaptureQuery } from '../../model/protocol/Capture.ts';
 import type { MomentScene } from '../../model/protocol/moments/MomentScene.ts';
@@ -69,6 +64,7 @@ import type { TerminalCommands } from './clients/terminalRuntime.ts';
 import type { BusSent } from '../../model/protocol/BusTraffic.ts';
 import type { InfoCommand } from '../../model/protocol/Measuring.ts';
 import type { GossipView } from '../../model/protocol/Gossip.ts';
+import type { ClientSecond } from '../../model/protocol/ClientsSummary.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {

@@ -7,9 +7,10 @@ export interface PlotData {
   readonly yUnit: string;
   /**
    * `share` is for a metric that counts runs: each dot is at 0 or 100, and the line is the percentage
-   * of affected runs. The axis of a `count` has whole numbers.
+   * of affected runs. The axis of a `count` has whole numbers. `nines` is for a percentage near 100,
+   * whose axis has the same distance from 99 to 99.9 as from 90 to 99.
    */
-  readonly yKind: 'measure' | 'count' | 'share';
+  readonly yKind: 'measure' | 'count' | 'share' | 'nines';
   readonly xTitle: string;
   /** The values of the first factor. Each series has a point for each. */
   readonly columns: readonly PlotColumn[];

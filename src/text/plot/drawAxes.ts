@@ -21,13 +21,14 @@ import type { PlotData } from './PlotData.ts';
 
 export const SERIES_NAME = { ...SMALL, isBold: true };
 
-export function labelTick({ yUnit }: PlotData, tick: number): string {
+export function labelTick({ yUnit, words }: PlotData, tick: number): string {
+  if (tick === Infinity) return words.never;
   return `${Number.isInteger(tick) ? formatInteger(tick) : tick} ${yUnit}`.trimEnd();
 }
 
 export function drawValueAxis(
   data: PlotData,
-  { ticks, hasNever }: ValueScale,
+  { ticks, ownRow }: ValueScale,
   [left, right]: readonly [number, number],
   yOf: (value: number) => number,
 ): readonly DrawnShape[] {
@@ -37,14 +38,14 @@ export function drawValueAxis(
       'line',
       1,
     );
-  const label = (text: string, value: number, ink: Ink): readonly DrawnShape[] => [
-    rule(yOf(value)),
-    drawText(text, { x: left - 8, y: yOf(value) }, { ...SMALL, ink, anchor: 'end' }),
-  ];
-  return [
-    ...ticks.flatMap((tick) => label(labelTick(data, tick), tick, SMALL.ink)),
-    ...(hasNever ? label(data.words.never, Infinity, 'failed') : []),
-  ];
+  return [...ticks, ...(ownRow ? [ownRow.value] : [])].flatMap((tick) => {
+    const look = {
+      ...SMALL,
+      ink: tick === Infinity ? 'failed' : SMALL.ink,
+      anchor: 'end',
+    } as const;
+    return [rule(yOf(tick)), drawText(labelTick(data, tick), { x: left - 8, y: yOf(tick) }, look)];
+  });
 }
 
 /** Draws the columns' labels and the axis' title below them, starting at the y of `at`. */

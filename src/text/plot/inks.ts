@@ -27,7 +27,7 @@ export type Ink = keyof typeof LIGHT_INKS;
 /** Neighbours in this order differ the most. */
 const SERIES_HUES = [0, 1, 5, 3, 2, 4, 6, 7] as const;
 
-/** Returns the colour of a series of a plot, or of a choice. */
+/** Returns the colour of a series of a plot. */
 export function inkOfSeries(index: number): Ink {
   return `shard-${SERIES_HUES[index % SERIES_HUES.length] ?? 0}`;
 }

@@ -24,8 +24,8 @@ export interface PlotLayout extends PlotDrawing {
   readonly dots: readonly (readonly RunDot[])[];
 }
 
-/** The height of the row for outages without recovery. */
-const NEVER_PX = 30;
+/** The height of the row above the axis. */
+const OWN_ROW_PX = 30;
 /** The series' names are beside their lines if they need at most this share of the width. */
 const NAMES_SHARE = 0.2;
 /** The widest room for the dots of one point. */
@@ -45,12 +45,12 @@ export function layoutPlot(data: PlotData, width: number, height: number): PlotL
   const legend = drawLegend(listLegendItems(data, !hasNames), { x: 0, y: title.height }, width);
   const drawAxis = (y: number) => drawColumnAxis(data, columns, xs, { x: left, y }, right - left);
   const ceiling = title.height + legend.height + 14;
-  const top = ceiling + (values.hasNever ? NEVER_PX : 0);
+  const top = ceiling + (values.ownRow ? OWN_ROW_PX : 0);
   // Without a finite value, the row of the unrecovered runs is the whole plot.
   const hasScale = values.ticks.length > 0;
   const bottom = hasScale ? height - drawAxis(0).height - 10 : top;
   const yOf = (value: number): number =>
-    value === Infinity ? ceiling : bottom - (value / values.top) * (bottom - top);
+    value === values.ownRow?.value ? ceiling : bottom - values.shareOf(value) * (bottom - top);
 
   const names = series.map((points, at) => {
     const last = points.toSorted((a, b) => a.x - b.x).findLast(({ summary }) => summary !== null);
@@ -81,8 +81,8 @@ export function layoutPlot(data: PlotData, width: number, height: number): PlotL
   return { width, height: hasScale ? height : bottom + drawAxis(0).height + 10, shapes, dots };
 }
 
-function valueLabelsPx(data: PlotData, { ticks, hasNever }: ValueScale): number {
-  const labels = [...ticks.map((tick) => labelTick(data, tick)), hasNever ? data.words.never : ''];
+function valueLabelsPx(data: PlotData, { ticks, ownRow }: ValueScale): number {
+  const labels = [...ticks, ownRow?.value ?? 0].map((tick) => labelTick(data, tick));
   return Math.max(...labels.map((label) => textWidthPx(label, SMALL)));
 }
 

@@ -15,17 +15,47 @@ import {
   describeLevel,
   describeLevelAsCondition,
   describeSeries,
+  nameFactor,
 } from '../sentences/manyRuns/describeFactors.ts';
-import { describeCase, formatWithUnit } from '../sentences/manyRuns/describeQuestion.ts';
+import {
+  describeCase,
+  describeChoice,
+  describeChoices,
+  formatWithUnit,
+} from '../sentences/manyRuns/describeQuestion.ts';
 import { PART_TINTS } from './inks.ts';
 import type { PhasesData, PlotData, PlotPoint } from './PlotData.ts';
 import { metricText } from '../sentences/metrics/metricTexts.ts';
+import { LABEL_CHARS } from '../sentences/manyRuns/describeSettings.ts';
+import { factorsOf } from '../../model/formats/questions/factors.ts';
+import { meanOf } from '../../analysis/runs/experiments/factors/sampleStatistics.ts';
+import { shorten } from '../../model/base/shorten.ts';
 
-/** Lists what an experiment plots. The list is empty if it has no factors. */
+const LOSSES = ['lostWrites', 'writesAtRisk'] as const;
+
+/** Lists what an experiment plots. A list of choices also shows any losses that it did not ask about. */
 export function listSweeps(many: ManyRuns): readonly Sweep[] {
-  return listAskedMetrics(many.question).flatMap(
-    ([inCase, metric]) => readSweep(many, inCase, metric) ?? [],
-  );
+  const { question } = many;
+  const asked = listAskedMetrics(question);
+  const losses = (factorsOf(question).length > 0 ? [] : [...question.cases.keys()])
+    .flatMap((inCase) => LOSSES.map((loss) => [inCase, loss] as const))
+    .filter(([inCase, loss]) => !asked.some(([other, one]) => other === inCase && one === loss))
+    .filter(([inCase, loss]) =>
+      question.choices.some((_, at) => many.values(at, inCase, loss).some((count) => count > 0)),
+    );
+  return [...asked, ...losses].map(([inCase, metric]) => readSweep(many, inCase, metric));
+}
+
+/** Names a question by its first plot: "Longest outage against the node timeout". */
+export function describePlot(t: T, question: Question): string {
+  const [, metric] = listAskedMetrics(question)[0] ?? [];
+  const [factor] = factorsOf(question);
+  if (metric === undefined) return t(question.worst > 0 ? 'runs.search' : 'runs.ownQuestion');
+  const name = describeMetric(t, metric);
+  if (factor !== undefined)
+    return t('runs.plotAgainst', { metric: name, factor: nameFactor(t, factor.setting) });
+  const choices = question.choices.map((choice) => describeChoice(t, choice)).join(t('runs.and'));
+  return t('runs.chartTitle', { metric: name, case: shorten(choices, LABEL_CHARS) });
 }
 
 /** Names a metric without its unit. */
@@ -38,7 +68,9 @@ export function readPlot(t: T, question: Question, sweep: Sweep): PlotData {
   const [{ setting, levels, isNumeric }, second] = factors;
   const { unit } = METRICS[metric];
   const isShare = unit === 'runs';
-  const name = describeFactor(t, setting);
+  const yKind = kindOfAxis(metric);
+  const [choiceLabels, choiceSetting] = setting === '' ? describeChoices(t, question.choices) : [];
+  const name = choiceSetting || describeFactor(t, setting);
   const hasOwnName =
     setting.includes('-') &&
     !name.toLowerCase().replaceAll(' ', '-').endsWith(setting.toLowerCase());
@@ -48,19 +80,21 @@ export function readPlot(t: T, question: Question, sweep: Sweep): PlotData {
       case: describeCase(t, question.cases[inCase], question),
     }),
     yUnit: isShare ? '%' : unit === 'count' ? '' : unit,
-    yKind: isShare ? 'share' : unit === 'count' ? 'count' : 'measure',
+    yKind,
     xTitle: hasOwnName ? t('runs.plotAxis', { name, setting }) : name,
-    columns: levels.map(({ value, amount }) => ({
-      label: describeLevel(t, setting, value),
+    columns: levels.map(({ value, amount }, at) => ({
+      label: choiceLabels?.[at] ?? describeLevel(t, setting, value),
       amount: isNumeric ? amount : null,
     })),
     series: series.map(({ level, points }) => ({
       label: level && second ? describeSeries(t, second.setting, level.value) : '',
-      points: points.map((point) => readPoint(point, isShare)),
+      points: points.map((point) => readPoint(point, yKind)),
     })),
     words: {
       run: t(isShare ? 'runs.plotRunShare' : 'runs.plotRun'),
-      middle: t(isShare ? 'runs.columnAffected' : 'runs.columnMedian'),
+      middle: t(
+        isShare ? 'runs.columnAffected' : yKind === 'nines' ? 'runs.plotMean' : 'runs.columnMedian',
+      ),
       range: t('runs.columnRange'),
       recorded: t('runs.plotRecorded'),
       invalid: t('runs.plotInvalid'),
@@ -70,7 +104,14 @@ export function readPlot(t: T, question: Question, sweep: Sweep): PlotData {
   };
 }
 
-function readPoint(point: SweepPoint, isShare: boolean): PlotPoint {
+function kindOfAxis(metric: MetricName): PlotData['yKind'] {
+  if (metric === 'availabilityPercent') return 'nines';
+  const { unit } = METRICS[metric];
+  return unit === 'runs' ? 'share' : unit === 'count' ? 'count' : 'measure';
+}
+
+function readPoint(point: SweepPoint, yKind: PlotData['yKind']): PlotPoint {
+  const isShare = yKind === 'share';
   const { choice, isValid, values, distribution, recorded } = point;
   const runs = point.runs
     .map(({ seed }, at) => ({ seed, value: values[at] ?? NaN }))
@@ -79,9 +120,9 @@ function readPoint(point: SweepPoint, isShare: boolean): PlotPoint {
     .toSorted((a, b) => Number(a.value > b.value) - Number(a.value < b.value));
   const { low, median, high, some } = distribution;
   const share = (100 * some) / runs.length;
-  const summary = isShare
-    ? { low: share, middle: share, high: share }
-    : { low, middle: median, high };
+  // Rare long outages decide the availability, and a median would leave them out.
+  const middle = yKind === 'nines' ? meanOf(values) : median;
+  const summary = isShare ? { low: share, middle: share, high: share } : { low, middle, high };
   // The median of a point is unknown if the value of one of its runs is.
   const isKnown = runs.length > 0 && runs.length === values.length;
   return {

@@ -10,6 +10,7 @@ export const pasteItem = byRole('menuitem', t('test.paste'));
 export const manyRunsOf = byRole('dialog', /Many runs|多次运行/);
 export const stopRunsButton = byExactName('button', t('runs.stop'));
 export const plotOf = byTestId('plot');
+export const basisOf = byTestId('basis');
 export const verdictOf = byTestId('verdict');
 export const compareHeadlineOf = byTestId('compare-headline');
 export const compareOutcomeOf = byTestId('compare-outcome');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ClientSecond } from '../../../src/model/protocol/messages.ts';
 import { applyClientSeconds, onClientSeconds } from '../../../src/page/store/clientSeconds.ts';
 import { workspace } from '../../support/workspace.ts';
+import type { ClientSecond } from '../../../src/model/protocol/ClientsSummary.ts';
 
 function secondsFrom(first: number, count: number): readonly ClientSecond[] {
   return Array.from({ length: count }, (_, at) => ({

@@ -6,11 +6,9 @@ import {
   keepPoolWarm,
   releasePool,
 } from '../../../src/page/store/manyRuns/experimentPool.ts';
-import {
-  manyRunsStore,
-  playFullSeeds,
-  stopPlaying,
-} from '../../../src/page/store/manyRuns/manyRuns.ts';
+import { manyRunsStore } from '../../../src/page/store/manyRuns/manyRunsStore.ts';
+import { playMoreSeeds } from '../../../src/page/store/manyRuns/manyRuns.ts';
+import { stopPlaying } from '../../../src/page/store/manyRuns/playQuestion.ts';
 import { answered } from '../../support/manyRuns.ts';
 import { workspace } from '../../support/workspace.ts';
 
@@ -56,7 +54,7 @@ test('workers are kept after an answer, replaced after a stop, and ended by thei
 test('running more seeds keeps the finished runs', async () => {
   manyRunsStore.setState({ experiment: await answered({ seeds: 2 }), fullSeeds: 100 });
 
-  playFullSeeds(workspace);
+  playMoreSeeds(workspace);
   stopPlaying(workspace);
 
   expect(manyRunsStore.getState().experiment?.many).toMatchObject({

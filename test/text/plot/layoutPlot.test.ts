@@ -185,3 +185,34 @@ test('the colours are those of the light theme, and of the timeline’s phases',
     ]);
   }
 });
+
+test('each nine has the same height, and 100 % has a row of its own above them', () => {
+  const data = {
+    ...dataOf([1], [[[90, 99, 99.9, 99.99, 100]]]),
+    yKind: 'nines',
+    yUnit: '%',
+  } as const;
+  const { dots, shapes } = layoutPlot(data, 600, 400);
+  const ys = dots.flat().map(({ y }) => y);
+  const steps = ys.slice(1).map((y, at) => (ys[at] ?? 0) - y);
+
+  expect(shapes.flatMap(({ text }) => (text?.endsWith('%') ? text : []))).toEqual([
+    '90 %',
+    '99 %',
+    '99.9 %',
+    '99.99 %',
+    '100 %',
+  ]);
+  expect(steps[1]).toBeCloseTo(steps[0] ?? NaN);
+  expect(steps[2]).toBeCloseTo(steps[0] ?? NaN);
+  expect(steps[3]).toBeGreaterThan(20);
+});
+
+test.each([[[100, 100]], [[0, 100]], [[99, 99]], [[99.999_999_9]]])(
+  'the availabilities %j are inside the plot',
+  (values) => {
+    const { dots } = layoutPlot({ ...dataOf([1], [[values]]), yKind: 'nines' }, 600, 400);
+
+    expect(dots.flat().filter(({ y }) => y > 0 && y < 400)).toHaveLength(values.length);
+  },
+);

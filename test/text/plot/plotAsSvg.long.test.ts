@@ -64,7 +64,8 @@ test('try and merge save the same plot, and refuse what has none', async () => {
   const factors = [{ setting: 'cluster-node-timeout', values: [1000, 2000] }];
   const cwd = folderOf({
     'plot.json': JSON.stringify({ ...question, factors }),
-    'plain.json': JSON.stringify(question),
+    'choices.json': JSON.stringify({ ...question, choices: ['', 'replicas 2'] }),
+    'search.json': JSON.stringify({ ...question, cases: [], worst: 1 }),
   });
   const programs = await bundlePackage();
   const run = (name: string, line: string) =>
@@ -80,12 +81,14 @@ test('try and merge save the same plot, and refuse what has none', async () => {
 
   expect(read('try.svg')).toContain('Node timeout (cluster-node-timeout)');
   expect(read('merge.svg')).toBe(read('try.svg'));
+  expect(run('try', 'choices.json --workers 1 --svg choices.svg').status).toBe(0);
+  expect(read('choices.svg')).toMatch(/>unchanged<.*>2 replicas per master</s);
   expect(run('merge', 'shard.json --svg missing/plot.svg')).toMatchObject({
     status: 2,
     stdout: expect.stringContaining('outage'),
     stderr: expect.stringContaining('missing/plot.svg cannot be written'),
   });
-  for (const line of ['plain.json --svg no.svg', 'plot.json --shard 1/2 --svg no.svg'])
+  for (const line of ['search.json --svg no.svg', 'plot.json --shard 1/2 --svg no.svg'])
     expect(run('try', line)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('--svg needs'),

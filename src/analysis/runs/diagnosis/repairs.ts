@@ -1,8 +1,5 @@
 /** Proposes undoing the active faults. */
 import { must } from '../../../model/base/assert.ts';
-import type { NodeState } from '../../../model/protocol/faults/FaultRow.ts';
-import { FAULT_ROWS } from '../../../model/protocol/faults/faults.table.ts';
-import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { nodesAtRisk } from '../../../model/protocol/servers/nodesAtRisk.ts';
 import type { NodeIndex, WorldInput } from '../../../model/protocol/WorldInput.ts';
 import { findLastingExit } from '../headline/lastingExit.ts';
@@ -12,6 +9,7 @@ import { limitRemedies } from './limitRemedies.ts';
 import { distinct, FEW, HEAL, restart, type Proposal } from './Proposal.ts';
 import type { DiagnosisScene } from './DiagnosisScene.ts';
 import { versionRemedies } from './versionRemedies.ts';
+import { undoNodeFaults } from '../undoNodeFaults.ts';
 
 /** Proposes undoing each active fault, and ending the problems that the present state shows. */
 export function repairsOf(scene: DiagnosisScene): readonly Proposal[] {
@@ -85,30 +83,9 @@ function restarts(scene: DiagnosisScene): readonly Proposal[] {
  * faults, and network faults.
  */
 function undos({ summary, states, setup }: DiagnosisScene): readonly Proposal[] {
-  const { faults, nodeFaults, nodes } = summary;
-  const nodesIn = (state: NodeState): readonly NodeIndex[] =>
-    [...states.keys()].filter((node) => states[node] === state);
-  const inputs: readonly WorldInput[] = [
-    ...onePerHost(nodesIn('off'), setup).map((node) => ({ type: 'host.powerOn', node }) as const),
-    ...nodesIn('paused').map((node) => ({ type: 'node.resume', node }) as const),
-    ...nodeFaults.flatMap(({ type, node }) => {
-      const by = FAULT_ROWS[type].undoneBy;
-      return by === undefined || nodes[node] === undefined
-        ? []
-        : ({ type: by, node } as WorldInput);
-    }),
-  ];
+  const inputs = undoNodeFaults(summary, states, setup);
   return [
     ...inputs.map((input): Proposal => ({ remedy: { kind: 'undo', input }, inputs: [input] })),
-    ...(faults.length > 0 ? [HEAL] : []),
+    ...(summary.faults.length > 0 ? [HEAL] : []),
   ];
-}
-
-/**
- * Returns one node per host: the first of the given nodes on that host. A node that was added
- * during the run has a host of its own.
- */
-function onePerHost(nodes: readonly NodeIndex[], { processes }: RunSetup): readonly NodeIndex[] {
-  const hosts = nodes.map((node) => processes[node]?.host);
-  return nodes.filter((_, at) => hosts[at] === undefined || hosts.indexOf(hosts[at]) === at);
 }

@@ -3,18 +3,20 @@
  * Execution can be stopped and resumed.
  */
 import { ok, type Result } from '../../../model/base/Result.ts';
-import type { RunMetrics } from '../../../model/protocol/Measuring.ts';
+import type { RunMetrics, RunPlan } from '../../../model/protocol/Measuring.ts';
 import type { RequestError } from '../../../model/protocol/messages.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import type { TimedInput } from '../../../model/protocol/WorldInput.ts';
 import { METRICS, type MetricName } from '../../../model/formats/questions/metrics.ts';
 import { listRequestedMetrics } from './checkMetrics.ts';
 import { Omissions } from './Omissions.ts';
-import { linesOfInputs, planRuns, readChoices, type ReadChoice } from './planRuns.ts';
+import { drawFaults, type WrittenInput } from './drawFaults.ts';
+import { planRuns, readChoices, type ReadChoice } from './planRuns.ts';
 import type { Question } from '../../../model/formats/questions/Question.ts';
 import type { FaultLine } from '../../../model/formats/faults/readFaults.ts';
 import type { DeploymentSettings } from '../../../model/formats/settings/readSettings.ts';
 import { runJobs, type Workers } from './Workers.ts';
+import type { ExperimentSettings } from '../../../model/formats/settings/readExperimentSettings.ts';
 
 export interface PlayedRun {
   readonly seed: number;
@@ -43,11 +45,12 @@ export const WHOLE: Share = { index: 1, count: 1 };
 export interface ReplayableRun {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
+  /** The moment to watch: the first fault, or the longest outage of a run that has a duration. */
   readonly faultUs: number;
 }
 
 export function replayableRun(
-  deployment: DeploymentSettings,
+  deployment: ExperimentSettings,
   lines: readonly FaultLine[],
   seed: number,
 ): ReplayableRun {
@@ -73,6 +76,8 @@ export class ManyRuns {
    * scenario).
    */
   private readonly results: (readonly RunMetrics[] | undefined)[][];
+  /** The finished share of each batch that is running. */
+  private readonly running = new Map<RunPlan, number>();
 
   static of(
     question: Question,
@@ -95,17 +100,29 @@ export class ManyRuns {
    * Executes the remaining runs. All configurations are run with one seed before the next seed
    * starts, so that partial results are comparable.
    *
-   * @param onPlayed called whenever new metrics are available
+   * @param onPlayed called whenever new metrics are available, or a long run has advanced
    * @returns null when all runs have finished, or an error, for example if the workers were stopped
    */
   play(workers: Workers, onPlayed: () => void, share = WHOLE): Promise<RequestError | null> {
     const metrics = listRequestedMetrics(this.question);
     return runJobs(workers, this.missing(share), async ({ choice, read, seed }) => {
-      const answer = await workers.measure({ ...planRuns(read, read.cases, seed), metrics });
+      const plan = { ...planRuns(read, read.cases, seed), metrics };
+      const answer = await workers.measure(plan, (finished) => {
+        this.running.set(plan, finished);
+        onPlayed();
+      });
+      this.running.delete(plan);
       if (!answer.ok) return answer.error;
       if (this.add({ choice, seed, runs: answer.value })) onPlayed();
       return null;
     });
+  }
+
+  /** The number of finished runs, plus the finished parts of those that are running. */
+  get progress(): number {
+    return this.running
+      .entries()
+      .reduce((sum, [{ scripts }, share]) => sum + share * scripts.length, this.done);
   }
 
   /** Records finished runs. Returns false if they were known already. */
@@ -116,10 +133,8 @@ export class ManyRuns {
     results[place] = runs;
     this.done += runs.length;
     while (this.results.every((seeds) => seeds[this.completeSeeds])) this.completeSeeds++;
-    for (const [inCase, run] of runs.entries()) {
-      const lines = this.choices[choice]?.cases[inCase] ?? [];
-      this.omissions[choice]?.[inCase]?.add(seed, run, () => linesOfInputs(lines, seed));
-    }
+    for (const [inCase, run] of runs.entries())
+      this.omissions[choice]?.[inCase]?.add(seed, run, () => this.faultsOf(choice, inCase, seed));
     return true;
   }
 
@@ -162,7 +177,15 @@ export class ManyRuns {
     if (read === undefined || lines === undefined) return null;
     const run = replayableRun(read, lines, seed);
     const metrics = this.results[choice]?.[seed - this.question.firstSeed]?.[inCase];
-    return { ...run, inputs: [...run.inputs, ...(metrics?.application?.finishInputs ?? [])] };
+    const { repairs = [], longestOutageAtUs = null } = metrics?.window ?? {};
+    const inputs = [...run.inputs, ...repairs, ...(metrics?.application?.finishInputs ?? [])];
+    return { ...run, inputs, faultUs: longestOutageAtUs ?? run.faultUs };
+  }
+
+  /** The faults of one run, with times that count from the beginning of its fault list. */
+  faultsOf(choice: number, inCase: number, seed: number): readonly WrittenInput[] {
+    const read = this.choices[choice];
+    return read ? drawFaults(read, read.cases[inCase] ?? [], seed) : [];
   }
 
   private seedAt(place: number): number {

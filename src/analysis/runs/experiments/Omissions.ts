@@ -5,7 +5,7 @@
  */
 import type { ApplicationMetrics, RunMetrics } from '../../../model/protocol/Measuring.ts';
 import { isOperatorLine } from '../../../model/protocol/isOperatorLine.ts';
-import type { WrittenInput } from './planRuns.ts';
+import type { WrittenInput } from './drawFaults.ts';
 
 export interface Omission {
   /**

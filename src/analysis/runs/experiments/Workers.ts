@@ -8,7 +8,11 @@ import type { TrialPlan, TrialResult } from '../../../model/protocol/Trial.ts';
 export interface Workers {
   /** How many batches of runs (`RunPlan`) may execute at once. This can change at any time. */
   readonly count: number;
-  readonly measure: (plan: RunPlan) => Promise<Answer<readonly RunMetrics[]>>;
+  /** @param onProgress receives the finished share of a plan that has a duration, from 0 to 1 */
+  readonly measure: (
+    plan: RunPlan,
+    onProgress?: (share: number) => void,
+  ) => Promise<Answer<readonly RunMetrics[]>>;
 }
 
 export interface TrialWorkers extends Pick<Workers, 'count'> {

@@ -13,7 +13,10 @@ import { faultsOf, longerSequences, singleFaults, type FaultSequence } from './s
 import { planRuns } from './planRuns.ts';
 import type { Question } from '../../../model/formats/questions/Question.ts';
 import { readFaults } from '../../../model/formats/faults/readFaults.ts';
-import { readExperimentSettings } from '../../../model/formats/settings/readExperimentSettings.ts';
+import {
+  readExperimentSettings,
+  type ExperimentSettings,
+} from '../../../model/formats/settings/readExperimentSettings.ts';
 import type { DeploymentSettings } from '../../../model/formats/settings/readSettings.ts';
 import { SHORTEST_MAX_LAG_S } from '../shortestMaxLag.ts';
 import { runJobs, type Workers } from './Workers.ts';
@@ -85,7 +88,7 @@ export class WorstSearch {
 
   private constructor(question: Question) {
     this.question = question;
-    this.deployment = readExperimentSettings(question.setup, question.settings);
+    this.deployment = deploymentOf(question);
   }
 
   /** The number of finished runs. */
@@ -217,11 +220,7 @@ export class WorstSearch {
   /** @throws InputError */
   private async playRows(workers: Workers, onPlayed: () => void, wanted: Wanted): Promise<void> {
     const { settings } = wanted;
-    const deployment = readExperimentSettings(
-      this.question.setup,
-      this.question.settings,
-      settings,
-    );
+    const deployment = deploymentOf(this.question, settings);
     const { setup } = deployment;
     const jobs = this.seeds(wanted.seeds).flatMap((seed) => {
       const missing = wanted.rows.filter((row) => !this.known.has(keyOf(row, seed, settings)));
@@ -241,6 +240,12 @@ export class WorstSearch {
     });
     if (failure !== null) throw new InputError(failure.code, failure.text, failure.params);
   }
+}
+
+/** A sequence of faults ends with its own repairs, so the search ignores the question's duration. */
+function deploymentOf({ setup, settings }: Question, change = ''): ExperimentSettings {
+  const { durationUs: _none, ...deployment } = readExperimentSettings(setup, settings, change);
+  return deployment;
 }
 
 type Play = (rows: readonly FaultSequence[], seeds: number, settings?: string) => Promise<void>;

@@ -34,6 +34,7 @@ export function comparableRecordings(
   const [input, ...more] = lines.flatMap(({ inputs }) => inputs);
   const { topology } = countSetup(setup);
   const { masters, replicasPerMaster, sentinels } = topology;
+  if (lines.some(({ recurring, anyNode }) => recurring || anyNode !== undefined)) return [];
   if (input === undefined || more.length > 0 || !('node' in input) || !isAsRecorded(setup))
     return [];
   const isEven = setup.processes.filter(holdsData).length === masters * (replicasPerMaster + 1);

@@ -38,6 +38,12 @@ const DEFAULT_CASES = {
     seconds: 30,
   },
   machine: { faults: ['0 power off {master}'], metric: 'longestOutageS' },
+  anyNode: { faults: ['0 kill any node'], metric: 'longestOutageS' },
+  anyTwo: {
+    faults: ['0 kill any node', '{seconds} kill any node'],
+    metric: 'unrecoveredRuns',
+    seconds: 10,
+  },
   restart: { faults: ['0 restart {master}'], metric: 'lostWrites' },
   together: { faults: ['0 kill {master}', '0 kill {replica}'], metric: 'longestOutageS' },
   inTurn: {
@@ -84,19 +90,25 @@ export function defaultCase(
   };
   // A supervisor would restart a killed node before any timeout, so a failover would never be tested.
   const isRestarted = supervisionOf(setup, processOf(master)).restart !== 'never';
+  // Two lines with `any node` would pick two nodes.
+  const isStopped = (line: string): boolean => isRestarted && line.includes(' kill {');
   const filled = faults
-    .flatMap((line) =>
-      isRestarted && line.includes(' kill ') ? [line, line.replace('kill', 'stop')] : line,
-    )
+    .flatMap((line) => (isStopped(line) ? [line, line.replace('kill', 'stop')] : line))
     .map((line) => line.replaceAll(PART, (_, part: string) => String(parts[part])));
   return { name: '', faults: filled, metrics: [metric] };
 }
 
-/** Returns the built-in fault scenarios that apply to this deployment. */
+/** The built-in fault scenarios whose nodes depend on the seed. */
+export function anyNodeCases(setup: RunSetup): readonly Case[] {
+  return [defaultCase('anyNode', setup), defaultCase('anyTwo', setup)];
+}
+
+/** Returns the built-in fault scenarios that apply to this deployment, and that name their nodes. */
 export function defaultCases(setup: RunSetup): readonly Case[] {
   const sites = nodesBySite(setup).flatMap((nodes, site) => (nodes.length > 0 ? [site + 1] : []));
   const canHappen = (kind: CaseKind): boolean => {
     const text = DEFAULT_CASES[kind].faults.join();
+    if (text.includes('any node')) return false;
     if (text.includes('site')) return sites.length > 1;
     if (text.includes('{replica}')) return firstShardOf(setup).replica !== undefined;
     return kind !== 'grow' || hasSlots(setup);
@@ -132,6 +144,12 @@ export function splitsClients(faults: readonly string[]): boolean {
     (line) => !/^0 set instances \d+ on the clients$/.test(line),
   );
   return later.length === 0 && /^[\d.]+ cut .*\bclient \d+ from .*\bclient \d+$/.test(cut);
+}
+
+/** Whether a fault list cuts the first master and an instance of the clients off from the rest, and then heals. */
+export function cutsOffMasterAndClient(faults: readonly string[], setup: RunSetup): boolean {
+  const [, side = ''] = /^0 cut (.+, client \d+) from all\n\d+ heal$/.exec(faults.join('\n')) ?? [];
+  return side.split(', ').includes(firstShardOf(setup).master);
 }
 
 /** Returns the names of the first master and its first replica. */

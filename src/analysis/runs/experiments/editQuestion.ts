@@ -4,8 +4,9 @@
  */
 import { nodesBySite } from '../../../model/formats/setup/sites.ts';
 import type { Question } from '../../../model/formats/questions/Question.ts';
-import { splitSettings, type Setting } from '../../../model/formats/settings/Setting.ts';
+import { findSetting, splitSettings } from '../../../model/formats/settings/Setting.ts';
 import { nameAt } from '../../../model/protocol/deployment.ts';
+import { withGiven } from './withGiven.ts';
 import { deployedBy } from './builtInQuestions.ts';
 import { isPlacementSetting } from '../../../model/formats/settings/withSites.ts';
 
@@ -57,11 +58,7 @@ export function sitesOf(question: Question): {
   return { names, roundTripMs: (setup.network.sites?.latencyUs ?? 0) / 500 };
 }
 
-function withGiven(
-  question: Question,
-  isReplaced: (setting: Setting) => boolean,
-  added: string,
-): Question {
-  const kept = splitSettings(question.settings).filter((one) => !isReplaced(one));
-  return { ...question, settings: [...kept.map(({ text }) => text), added].join('; ') };
+/** Whether the shared settings or any choice have this setting. */
+export function setsSetting({ settings, choices }: Question, name: string): boolean {
+  return [settings, ...choices].some((text) => findSetting(splitSettings(text), name));
 }

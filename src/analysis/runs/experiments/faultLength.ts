@@ -1,4 +1,5 @@
-/** The setting `fault-length`, which moves the repair at the end of a case. */
+/** The settings `fault-length` and `failure-interval`, which change the times in a case. */
+import type { ExperimentSettings } from '../../../model/formats/settings/readExperimentSettings.ts';
 import type { FaultLine } from '../../../model/formats/faults/readFaults.ts';
 import { InputError } from '../../../model/formats/InputError.ts';
 import { FAULT_ROWS } from '../../../model/protocol/faults/faults.table.ts';
@@ -14,11 +15,24 @@ export function hasRepair(lines: readonly FaultLine[]): boolean {
   return faults.length > 0 && repairs.every(({ inputs }) => inputs.some(isRepair));
 }
 
-/** Moves the final repair to `lengthUs` after the step before it. @throws InputError */
-export function withFaultLength(
+/** In a case with random failures, both settings apply to those failures. @throws InputError */
+export function withFaultTimes(
   lines: readonly FaultLine[],
-  lengthUs: number,
+  { faultLengthUs: forUs, failureIntervalUs: everyUs }: ExperimentSettings,
 ): readonly FaultLine[] {
+  const times = { ...(forUs && { forUs }), ...(everyUs && { everyUs }) };
+  if (lines.some(({ recurring }) => recurring))
+    return lines.map((one) =>
+      one.recurring ? { ...one, recurring: { ...one.recurring, ...times } } : one,
+    );
+  if (everyUs === undefined) return forUs ? withFaultLength(lines, forUs) : lines;
+  const text =
+    'failure-interval needs random failures in every case, as in "fail machines every 6 h for 10 min".';
+  throw new InputError('needsRecurring', text);
+}
+
+/** Moves the final repair to `lengthUs` after the step before it. @throws InputError */
+function withFaultLength(lines: readonly FaultLine[], lengthUs: number): readonly FaultLine[] {
   const { faults, repairs } = splitAtRepair(lines);
   if (!hasRepair(lines) || lines.some(({ fromUs, toUs }) => fromUs !== toUs)) {
     const text =

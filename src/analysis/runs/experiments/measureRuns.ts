@@ -19,20 +19,23 @@ import { ConvergenceWatch } from '../trial/ConvergenceWatch.ts';
 import { runTrial } from '../trial/runTrial.ts';
 import type { Engine } from '../../../simulator/engine/Engine.ts';
 import { finish, Sandbox } from '../Sandbox.ts';
-import type { RunSummary } from '../../../model/protocol/Summary.ts';
+import { playDuration, windowOf, type PlayedDuration, type TimedRun } from './playDuration.ts';
 
 /**
  * Executes a batch of runs (`RunPlan`) synchronously. This blocks the thread, so call it only in a
  * worker that has no other work.
+ *
+ * @param onProgress receives the finished share of a long plan
  */
 export function measureRuns(
   engine: Engine,
   payload: unknown,
+  onProgress: (share: number) => void = () => undefined,
 ): Result<readonly RunMetrics[], RequestError> {
   const checked = checkPlan(engine, payload);
   if (!checked.ok) return checked;
   try {
-    return ok(play(engine, checked.value));
+    return ok(play(engine, checked.value, onProgress));
   } catch (thrown) {
     const claim = thrown instanceof Error ? thrown.message : String(thrown);
     const text = `The run with seed ${checked.value.setup.seed} failed: ${claim}.`;
@@ -48,6 +51,7 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
   if (!history.ok) return history;
   const { setup, inputs: before, momentUs: faultUs } = history.value;
   const noticeUs = check.whole(given['noticeUs'], 'noticeUs', 0, RUN_US_MAX);
+  const durationUs = check.whole(given['durationUs'] ?? 0, 'durationUs', 0, RUN_US_MAX);
   const scripts: (readonly TimedInput[])[] = [];
   for (const script of check.list(given['scripts'], 'scripts', 1, SCRIPTS_MAX)) {
     const inputs = checkInputs(script, setup.processes.length);
@@ -66,10 +70,22 @@ function checkPlan(engine: Engine, payload: unknown): Result<RunPlan, RequestErr
       'Shared inputs must come before faultUs, and the inputs of each run must not.',
     );
   if (check.error !== null) return fail(check.error);
-  return ok({ setup, before, faultUs, noticeUs, scripts, metrics });
+  return ok({
+    setup,
+    before,
+    faultUs,
+    noticeUs,
+    ...(durationUs > 0 && { durationUs }),
+    scripts,
+    metrics,
+  });
 }
 
-function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
+function play(
+  engine: Engine,
+  plan: RunPlan,
+  onProgress: TimedRun['onProgress'],
+): readonly RunMetrics[] {
   const common = Sandbox.ofSetup(engine, plan.setup);
   common.schedule(plan.before);
   finish(common.runTo(plan.faultUs));
@@ -80,21 +96,27 @@ function play(engine: Engine, plan: RunPlan): readonly RunMetrics[] {
   const isReusable = (index: number): boolean =>
     index === plan.scripts.length - 1 && plan.before.length === 0;
   return plan.scripts.map((script, index) =>
-    playScript(isReusable(index) ? common : common.fork(), first, plan, script),
+    playScript({
+      sandbox: isReusable(index) ? common : common.fork(),
+      first,
+      plan,
+      script,
+      onProgress: (share) => onProgress((index + share) / plan.scripts.length),
+    }),
   );
 }
 
-function playScript(
-  sandbox: Sandbox,
-  first: RunSummary,
-  plan: RunPlan,
-  script: readonly TimedInput[],
-): RunMetrics {
+function playScript(run: Omit<TimedRun, 'watch' | 'probe'>): RunMetrics {
+  const { sandbox, first, plan, script } = run;
   const watch = new ConvergenceWatch(sandbox, first, plan, script);
   const probe = startProbe(sandbox, plan, script);
   const trial = { sandbox, first, script, workload: plan.setup.workload };
+  let played: PlayedDuration | undefined;
   const { harm, last, refusals } = finish(
-    runTrial(trial, () => watch.runUntilConverged(probe.sample)),
+    runTrial(trial, function* () {
+      if (plan.durationUs) played = yield* playDuration({ ...run, watch, probe }, plan.durationUs);
+      return yield* watch.runUntilConverged(probe.sample);
+    }),
   );
   probe.endWindow();
   const probed = probe.read(last);
@@ -105,6 +127,8 @@ function playScript(
     ...runMetrics(plan, { first, last }, finished),
     ...probed,
     slowestUs,
-    refusals,
+    // The repairs follow the script, and may find nothing left to repair.
+    refusals: played ? refusals.filter(({ input }) => input < script.length) : refusals,
+    ...(played && { ...played.metrics, window: windowOf(played, last) }),
   };
 }

@@ -2,7 +2,6 @@
  * Turns an experiment's definition into runs: a setup and timed inputs for each combination of
  * configuration, fault scenario and seed.
  */
-import { createRandomStreams, nextBelow, randomStream } from '../../../model/base/random.ts';
 import type { Result } from '../../../model/base/Result.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import { hasSlots, isSentinel } from '../../../model/protocol/deployment.ts';
@@ -20,7 +19,9 @@ import {
   type ExperimentSettings,
 } from '../../../model/formats/settings/readExperimentSettings.ts';
 import type { DeploymentSettings } from '../../../model/formats/settings/readSettings.ts';
-import { withFaultLength } from './faultLength.ts';
+import { checkFaultsFit, checkSimulatedTime } from './checkDuration.ts';
+import { drawFaults, durationSampler } from './drawFaults.ts';
+import { withFaultTimes } from './faultLength.ts';
 import { checkSiteLatency } from '../../../model/formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
 import { allHave, checkMetrics } from './checkMetrics.ts';
@@ -31,8 +32,6 @@ export interface ReadChoice extends ExperimentSettings {
   /** The faults of each scenario, with node names resolved against this configuration's nodes. */
   readonly cases: readonly (readonly FaultLine[])[];
 }
-
-export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
 
 /**
  * Warm-up time before the first fault. A cluster serves clients after 2 s, and Sentinels discover
@@ -66,13 +65,15 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     const choices = question.choices.map((choice) => {
       const deployment = readExperimentSettings(question.setup, question.settings, choice);
       checkSiteLatency(choice, [question.settings], [deployment.setup]);
-      const { setup, faultLengthUs } = deployment;
+      const { setup } = deployment;
       checkWaits(setup);
       const cases = question.cases
         .map(({ faults }) => readFaults(faults, setup))
-        .map((lines) => (faultLengthUs ? withFaultLength(lines, faultLengthUs) : lines));
+        .map((lines) => withFaultTimes(lines, deployment));
+      for (const lines of cases) checkFaultsFit(deployment, lines);
       return { ...deployment, cases };
     });
+    checkSimulatedTime(choices, question.cases.length * question.seeds);
     const setups = choices.map(({ setup }) => setup);
     checkSiteLatency(question.settings, question.choices, setups);
     checkMetrics(question, choices);
@@ -133,17 +134,10 @@ export function planRuns(
   );
   const faultUs = earliestUs + durationSampler(seed, 'moment')(roundUs);
   const scripts = lists.map((lines) =>
-    timed(lines, faultUs, seed).map(({ atUs, input }) => ({ atUs, input })),
+    drawFaults(deployment, lines, seed).map(({ atUs, input }) => ({ atUs: faultUs + atUs, input })),
   );
-  return { setup, before, faultUs, noticeUs, scripts };
-}
-
-/**
- * Returns the timed inputs that `planRuns` builds from these fault lines, each with the line that
- * it came from.
- */
-export function linesOfInputs(lines: readonly FaultLine[], seed: number): readonly WrittenInput[] {
-  return timed(lines, 0, seed);
+  const { durationUs } = deployment;
+  return { setup, before, faultUs, noticeUs, ...(durationUs && { durationUs }), scripts };
 }
 
 /**
@@ -202,25 +196,4 @@ function filling(setup: RunSetup): readonly TimedInput[] {
     { atUs: fromUs, input: { type: 'workload.set', workload: writing } },
     { atUs: untilUs, input: { type: 'workload.set', workload: setup.workload } },
   ];
-}
-
-/** Returns a sampler of random durations in µs, from 0 to a maximum, in steps of 1 ms. */
-function durationSampler(seed: number, name: string): (mostUs: number) => number {
-  const streams = createRandomStreams(seed);
-  const stream = randomStream(streams, `question.${name}`);
-  return (mostUs) => nextBelow(streams, stream, Math.floor(mostUs / 1_000) + 1) * 1_000;
-}
-
-function timed(
-  lines: readonly FaultLine[],
-  beginUs: number,
-  seed: number,
-): readonly WrittenInput[] {
-  const draw = durationSampler(seed, 'faults');
-  return lines
-    .flatMap(({ fromUs, toUs, inputs, line }) => {
-      const atUs = beginUs + fromUs + (toUs > fromUs ? draw(toUs - fromUs) : 0);
-      return inputs.map((input) => ({ atUs, input, line }));
-    })
-    .toSorted((a, b) => a.atUs - b.atUs);
 }

@@ -22,8 +22,8 @@ export async function playUntilDecided(
   const plannedSeeds = many.question.seeds;
   let seeds = 1;
   let isDecided = false;
-  const measure: Workers['measure'] = async (plan) =>
-    isDecided ? fail(STOPPED) : workers.measure(plan);
+  const measure: Workers['measure'] = async (plan, onProgress) =>
+    isDecided ? fail(STOPPED) : workers.measure(plan, onProgress);
   const failure = await many.play({ count: workers.count, measure }, () => {
     while (!isDecided && seeds <= many.completeSeeds) {
       isDecided = forecastOf(many.withSeeds(seeds), plannedSeeds)?.isDecided === true;

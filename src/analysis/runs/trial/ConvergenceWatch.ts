@@ -12,6 +12,7 @@ import type { RecoverySummary } from '../../../model/protocol/RecoverySummary.ts
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
 import type { SupervisorActivity } from '../../../model/protocol/supervisor/SupervisorView.ts';
 import type { TimedInput } from '../../../model/protocol/WorldInput.ts';
+import type { Observers } from '../../../simulator/engine/Engine.ts';
 import type { ServiceStatus } from '../../../simulator/engine/index.ts';
 import { isAnswered, isFullyServed } from '../outcome.ts';
 import type { Computation, Sandbox } from '../Sandbox.ts';
@@ -71,10 +72,10 @@ export class ConvergenceWatch {
   constructor(
     sandbox: Sandbox,
     first: RunSummary,
-    plan: Pick<RunPlan, 'setup' | 'faultUs' | 'noticeUs'>,
+    plan: Pick<RunPlan, 'setup' | 'faultUs' | 'noticeUs' | 'durationUs'>,
     script: readonly TimedInput[],
   ) {
-    const { setup, faultUs, noticeUs } = plan;
+    const { setup, faultUs, noticeUs, durationUs } = plan;
     this.sandbox = sandbox;
     this.first = first;
     this.service = sandbox.engine.observers.serviceStatusOf(sandbox.world);
@@ -84,7 +85,8 @@ export class ConvergenceWatch {
     this.effectUs = Math.max(noticeUs, delayedUs);
     const hasCommands = script.some(({ input }) => input.type === 'console.command');
     this.commandEffectUs = hasCommands ? delayedUs : 0;
-    this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
+    // The repairs at the end of a duration are the last inputs.
+    this.lastInputUs = durationUs ? faultUs + durationUs : (script.at(-1)?.atUs ?? faultUs);
     this.faultsUs = setup.engine11Rules ? null : this.lastInputUs - faultUs;
     const noticedUs = this.lastInputUs - 2 * noticeUs;
     this.spanUs =
@@ -92,11 +94,17 @@ export class ConvergenceWatch {
     this.joining = script.filter(({ input }) => input.type === 'process.add').length;
   }
 
+  /** Includes the last second in `slowestUs`, and returns what the clients saw in it. */
+  noteLatency(): ReturnType<Observers['clientSecond']> {
+    const second = this.sandbox.engine.observers.clientSecond(this.sandbox.world);
+    this.slowestUs = Math.max(this.slowestUs, second.traffic?.latencyP99Us ?? second.latencyP99Us);
+    return second;
+  }
+
   /** @returns null until the run has converged */
   check(): TrialEnd | null {
     const { engine, world } = this.sandbox;
-    const { errors, latencyP99Us, traffic } = engine.observers.clientSecond(world);
-    this.slowestUs = Math.max(this.slowestUs, traffic?.latencyP99Us ?? latencyP99Us);
+    const { errors, traffic } = this.noteLatency();
     const supervisor = engine.observers.supervisorActivity(world);
     const sinceUs = world.nowUs - this.lastDisturbanceUs(supervisor);
     const isServed =

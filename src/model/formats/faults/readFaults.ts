@@ -13,6 +13,12 @@ import { foldWidth, normalizeTyped, splitUnquoted } from '../typedText.ts';
 import { checkInput } from '../validation/checkInput.ts';
 import { splitCommandLine } from './commandLine.ts';
 import { NodeDirectory } from './NodeDirectory.ts';
+import {
+  isRecurringLine,
+  readRecurring,
+  withFirstNode,
+  type RecurringFailures,
+} from './randomFaults.ts';
 import { DELAY, durationUs, parseFault, withoutComment, type FaultStep } from './parseFault.ts';
 
 export interface FaultLine {
@@ -22,6 +28,10 @@ export interface FaultLine {
   readonly fromUs: number;
   readonly toUs: number;
   readonly inputs: readonly WorldInput[];
+  /** Present in a line such as `fail machines every 6 h for 10 min`, which has no inputs of its own. */
+  readonly recurring?: RecurringFailures;
+  /** Present if each run picks the node of the inputs. The steps with one number get the same node. */
+  readonly anyNode?: number;
 }
 
 interface Start extends Pick<FaultLine, 'fromUs' | 'toUs'> {
@@ -53,7 +63,12 @@ export function readScript(
   lines: readonly string[],
   directory: NodeDirectory,
 ): readonly TimedInput[] {
-  const timed = readLines(lines, directory).flatMap(({ fromUs, toUs, inputs }) => {
+  const timed = readLines(lines, directory).flatMap(({ fromUs, toUs, inputs, ...step }) => {
+    if (step.recurring || step.anyNode !== undefined) {
+      const line = shortened(step.line);
+      const text = `"${line}" depends on the seed, so only an experiment can use it.`;
+      throw new InputError('randomInLesson', text, { line });
+    }
     if (toUs === fromUs) return inputs.map((input) => ({ atUs: fromUs, input }));
     const from = fromUs / SECOND_US;
     const to = toUs / SECOND_US;
@@ -84,8 +99,8 @@ function readLines(lines: readonly string[], directory: NodeDirectory): readonly
   const read = lines
     .flatMap((line) => line.split(/[\r\n]+/))
     .flatMap(splitLine)
-    .flatMap((line) => {
-      previous = inLine(line, () => readLine(line, previous, directory));
+    .flatMap((line, place) => {
+      previous = inLine(line, () => readLine(line, place, previous, directory));
       return previous;
     });
   checkWorkloadOrder(read);
@@ -116,11 +131,20 @@ function splitLine(line: string): readonly string[] {
 
 function readLine(
   line: string,
+  place: number,
   previous: readonly FaultLine[],
   directory: NodeDirectory,
 ): readonly FaultLine[] {
-  const { fromUs, toUs, text } = relativeStart(line, previous) ?? absoluteStart(line);
-  const steps = checkedSteps(text, directory);
+  const timed = isRecurringLine(line) ? `0 ${line}` : line;
+  const { fromUs, toUs, text } = relativeStart(timed, previous) ?? absoluteStart(timed);
+  const recurring = readRecurring(text, directory);
+  if (recurring !== null) return [{ line, fromUs, toUs: fromUs, inputs: [], recurring }];
+  const ofFirstNode = withFirstNode(text, directory);
+  const steps = checkedSteps(ofFirstNode ?? text, directory);
+  if (ofFirstNode !== null && steps.some(({ inputs }) => inputs.some((one) => !('node' in one)))) {
+    const message = `"any node" works with a fault of one node or machine, as in "0 kill any node".`;
+    throw new InputError('badAnyNode', message);
+  }
   const lastUs = toUs + Math.max(...steps.map(({ afterUs }) => afterUs));
   if (steps.length === 0 || lastUs > SECONDS_MAX * SECOND_US) throw noSecond(line);
   if (toUs > fromUs && steps.length > 1 && steps.some(({ isFixed }) => !isFixed)) {
@@ -132,6 +156,7 @@ function readLine(
     fromUs: fromUs + afterUs,
     toUs: (isFixed ? fromUs : toUs) + afterUs,
     inputs,
+    ...(ofFirstNode !== null && { anyNode: place }),
   }));
 }
 

@@ -1,13 +1,11 @@
 /**
- * Reads and writes an experiment definition as a file or a link. Both use the same JSON, which
- * users may write by hand. As in a run's link, the setup is stored as its differences from the
- * default setup.
+ * Reads and writes an experiment definition as a JSON file, which users may write by hand. As in a
+ * run's link, the setup is stored as its differences from the default setup.
  */
 import { APPLICATION_LIMITS } from '../../protocol/Application.ts';
 import { withApplication } from '../settings/applicationSettings.ts';
 import { isRecord } from '../../base/isRecord.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
-import { fromBase64Url, toBase64Url } from '../../base/base64.ts';
 import { Checker } from '../validation/Checker.ts';
 import { laterVersion, readSetup } from '../runs/packedRun.ts';
 import { packSetup, unpackSetup } from '../runs/packedSetup.ts';
@@ -35,12 +33,6 @@ import {
 } from './Question.ts';
 
 const FORMAT = 1;
-const LINK_START = 'ask.';
-/**
- * Maximum length of an experiment's link. The limit exists because chat applications truncate
- * longer links.
- */
-const LINK_CHARS_MAX = 64_000;
 /** The names that stored questions have for these fields. */
 const ALIASES = new Aliases({
   given: 'settings',
@@ -63,7 +55,7 @@ const FIELDS = [
 ];
 const FACTOR_FIELDS = ['setting', 'values'];
 
-function packQuestion(question: Question): object {
+export function packQuestion(question: Question): object {
   const { setup, ...rest } = withFactors(question, []);
   const factors = factorsOf(question);
   // The choices follow from the factors, and JSON omits an undefined field.
@@ -90,23 +82,6 @@ export function writeWithOlderNames(question: Question): string {
     return isRecord(value) ? ALIASES.resolve(value) : value;
   };
   return `${JSON.stringify(packQuestion(question), rename, 2)}\n`;
-}
-
-/** Returns the URL fragment, or null if the experiment definition is too long for a link. */
-export function writeQuestionLink(question: Question): string | null {
-  const bytes = new TextEncoder().encode(JSON.stringify(packQuestion(question)));
-  return bytes.length * 4 > LINK_CHARS_MAX * 3 ? null : LINK_START + toBase64Url(bytes);
-}
-
-/**
- * @param address the URL fragment, possibly followed by punctuation from the surrounding sentence
- */
-export function readQuestionLink(address: string): Result<Question, RequestError> {
-  const [, data = ''] = /^ask\.([\w-]+)/.exec(address.slice(0, 2 * LINK_CHARS_MAX)) ?? [];
-  const read = readQuestionFile(new TextDecoder().decode(fromBase64Url(data) ?? undefined));
-  if (read.ok || read.error.code !== 'noJson') return read;
-  const reason = 'it is truncated';
-  return fail({ code: 'linkDamaged', text: `The link is damaged: ${reason}.`, params: { reason } });
 }
 
 export function readQuestionFile(text: string): Result<Question, RequestError> {

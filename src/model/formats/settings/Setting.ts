@@ -46,7 +46,7 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
  * known names, because a comma starts a new setting only if one of them follows it.
  */
 const OTHER_NAMES =
-  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|(?:client-)?sites|(?:site-)?latency|replication-delay|fault-length|bandwidth|wait|library|clients|instances|application(?:-rate)?|client-timeout|rate|reads|pipeline|value-bytes|keys|traffic|hot-percent|queue-limit|ttl|fill-on-miss|large-key|read-from|server-size|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
+  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|(?:client-)?sites|(?:site-)?latency|replication-delay|fault-length|failure-interval|duration|bandwidth|wait|library|clients|instances|application(?:-rate)?|client-timeout|rate|reads|pipeline|value-bytes|keys|traffic|hot-percent|queue-limit|ttl|fill-on-miss|large-key|read-from|server-size|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
 const SUPERVISION_NAMES: readonly string[] = Object.values(SUPERVISION_SETTINGS);
 /**
  * Maps two of Slotscope's command-line flag names, such as `--node-timeout`, to the corresponding

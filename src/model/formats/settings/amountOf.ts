@@ -21,6 +21,8 @@ const OWN_DURATIONS: Readonly<Record<string, string>> = {
   'site-latency': 'ms',
   'replication-delay': 'ms',
   'fault-length': 's',
+  'failure-interval': 's',
+  duration: 's',
   ttl: 's',
 };
 /** For these settings, 0 removes a limit or turns a feature off, so it is not the smallest amount. */

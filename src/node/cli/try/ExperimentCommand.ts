@@ -7,13 +7,10 @@ import { bidiIsolate, escapeHidden } from '../../../model/base/bidiIsolate.ts';
 import type { Result } from '../../../model/base/Result.ts';
 import { readJsonFile } from '../../../model/formats/jsonFile.ts';
 import { findUnsharedVariables } from '../../../model/formats/program/findUnsharedVariables.ts';
-import { factorsOf } from '../../../model/formats/questions/factors.ts';
+
 import type { Question } from '../../../model/formats/questions/Question.ts';
-import {
-  readQuestionFile,
-  readQuestionLink,
-  withSource,
-} from '../../../model/formats/questions/questionFile.ts';
+import { readQuestionFile, withSource } from '../../../model/formats/questions/questionFile.ts';
+import { readQuestionLink } from '../../../model/formats/questions/questionLink.ts';
 import { APPLICATION_LIMITS } from '../../../model/protocol/Application.ts';
 import { RUN_FILE_CHARS_MAX } from '../../../model/protocol/limits.ts';
 import type { RequestError } from '../../../model/protocol/messages.ts';
@@ -142,9 +139,8 @@ export class ExperimentCommand {
 
   /** Refuses `--svg` for a question that has no plot. */
   checkPlot(question: Question): void {
-    const hasPlot = factorsOf(question).length > 0 && question.cases.length > 0;
-    if ('svg' in this.options && !hasPlot)
-      this.refuse('--svg needs a question with "factors" and at least one case');
+    if ('svg' in this.options && question.cases.length === 0)
+      this.refuse('--svg needs a question with at least one case');
   }
 
   /** A failure does not end the process, which would cut off the answer on its way to a pipe. */

@@ -10,7 +10,7 @@ import type { RunPlan } from '../../../model/protocol/Measuring.ts';
 import type { Answer } from '../../../model/protocol/messages.ts';
 import type { TrialPlan } from '../../../model/protocol/Trial.ts';
 import { loadQuickJsInNode } from '../../../simulator/quickjs/loadQuickJsInNode.ts';
-import { postSignal, serveJobs, ThreadPool } from '../ThreadPool.ts';
+import { postProgress, postSignal, serveJobs, ThreadPool } from '../ThreadPool.ts';
 
 export class Threads
   extends ThreadPool<RunPlan | TrialPlan, unknown>
@@ -23,11 +23,14 @@ export class Threads
     this.count = count;
   }
 
-  readonly measure: Workers['measure'] = (plan) => this.ask(plan);
+  readonly measure: Workers['measure'] = (plan, onProgress) => this.ask(plan, onProgress);
   readonly playTrial: TrialWorkers['playTrial'] = (plan) => this.ask(plan);
 
-  private ask<Value>(plan: RunPlan | TrialPlan): Promise<Answer<Value>> {
-    return (this.run(plan) as Promise<Answer<Value>>).catch((thrown: Error) => {
+  private ask<Value>(
+    plan: RunPlan | TrialPlan,
+    onProgress?: (share: number) => void,
+  ): Promise<Answer<Value>> {
+    return (this.run(plan, onProgress) as Promise<Answer<Value>>).catch((thrown: Error) => {
       const text = `The run with seed ${plan.setup.seed} failed: ${thrown.message.replace(/\.$/, '')}.`;
       return { ok: false, error: { code: 'tryFailed', text } };
     });
@@ -40,12 +43,13 @@ export class Threads
  */
 export function servePlans(): void {
   serveJobs(async (plan: RunPlan | TrialPlan) => {
-    if (!hasApplication(plan)) return measureRuns(engineApi, plan);
+    if (!hasApplication(plan)) return measureRuns(engineApi, plan, postProgress);
     await loadQuickJsInNode();
     // The answer ends the watch, so no timer has to withdraw the last signal.
     const clock = { nowMs: (): number => performance.now(), schedule: (): void => undefined };
     const signals = new ProgramSignals(clock, postSignal);
     onProgramActivity(signals.onActivity);
-    return ('scripts' in plan ? measureRuns : playTrial)(signals.watch(engineApi), plan);
+    const engine = signals.watch(engineApi);
+    return 'scripts' in plan ? measureRuns(engine, plan, postProgress) : playTrial(engine, plan);
   });
 }

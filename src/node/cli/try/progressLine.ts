@@ -2,6 +2,7 @@ import type { Experiment } from '../../../analysis/runs/experiments/Experiment.t
 import type { Share } from '../../../analysis/runs/experiments/ManyRuns.ts';
 import { describeProgress } from '../../../text/sentences/manyRuns/describeProgress.ts';
 import { englishWords } from './answerText.ts';
+import { measurePace } from '../../../analysis/runs/experiments/measurePace.ts';
 
 /** Returns a function that describes the progress of an experiment that is about to start. */
 export function progressLine(
@@ -13,5 +14,5 @@ export function progressLine(
   return (elapsedMs) =>
     search !== null && search.done > 0
       ? t('runs.worstSearching', { done: search.done })
-      : describeProgress(t, many, runs, elapsedMs);
+      : describeProgress(t, many, runs, measurePace(many, elapsedMs));
 }

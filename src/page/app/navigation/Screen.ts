@@ -1,6 +1,6 @@
 /** Describes what the page shows, as plain data that a browser history entry can hold. */
 import { CLASS_TABLE_LINK } from '../../store/homework/openHomework.ts';
-import { OVERLAYS } from '../../store/layout.ts';
+import { GALLERY_LINK, OVERLAYS } from '../../store/layout.ts';
 import { readLearnPage } from '../../store/learn.ts';
 import { isLessonLink, readLessonAddress } from '../../store/lesson/lessonAddress.ts';
 import { DRAFT_ADDRESS } from '../../store/lessonEditor/editedLesson.ts';
@@ -16,7 +16,7 @@ const CONTENTS = ['run', 'lesson', 'ownLesson', 'draft'] as const;
 export interface View {
   /** `ownLesson` is a lesson that the user supplied, `draft` is the lesson editor, and `runs` is *Many runs*. */
   readonly kind: (typeof CONTENTS)[number] | (typeof OVERLAYS)[number];
-  /** A run's `visitId`, a lesson's name, the text of a user's lesson or an address of Learn. Empty for other views. */
+  /** A run's `visitId`, a lesson's name, the text of a user's lesson or an address of Learn or of the gallery. Empty for other views. */
   readonly id: string;
   /**
    * The URL fragment that reopens the view. It is null while it is being computed, and empty if the
@@ -66,6 +66,7 @@ export function readAddress(address: string): Destination {
   const link = normalizeAddress(address);
   if (/^vs\d+\./.test(link)) return { content: null, overlay: { kind: 'compare', id: '', link } };
   if (/^test(?:\.|$)/.test(link)) return { content: null, overlay: { kind: 'test', id: '', link } };
+  if (link === GALLERY_LINK) return { content: null, overlay: { kind: 'runs', id: link, link } };
   if (link.startsWith('ask.')) return { content: null, overlay: { kind: 'runs', id: '', link } };
   if (/^hw\d+\./.test(link))
     return { content: null, overlay: { kind: 'assignment', id: '', link } };

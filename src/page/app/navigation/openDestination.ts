@@ -5,7 +5,7 @@ import { DEFAULT_SETUP } from '../../../model/formats/setup/defaultSetup.ts';
 import { openNewRun } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';
 import { openClassTable } from '../../store/homework/openHomework.ts';
-import { layoutStore, openDialog } from '../../store/layout.ts';
+import { GALLERY_LINK, layoutStore, openDialog } from '../../store/layout.ts';
 import { FIRST_PAGE, openLearnAddress } from '../../store/learn.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
@@ -22,6 +22,7 @@ import { LAB_LINK, openLabOn } from '../../store/openLab.ts';
 import { findPractice } from '../../store/findPractice.ts';
 import type { Workspace } from '../../store/session/session.ts';
 import { perWorkspace } from '../../store/session/scoped.ts';
+import { openGallery } from '../../store/places.ts';
 
 const requestsOf = perWorkspace(() => ({
   inTurn: oneAtATime(),
@@ -112,9 +113,10 @@ async function openView(workspace: Workspace, { kind, id, link: known }: View): 
     case 'test':
       return (await import('../../files/sharedTests.ts')).openTestLink(workspace, link);
     case 'runs':
-      if (link !== '')
+      if (link === GALLERY_LINK) openGallery();
+      else if (link === '') openDialog('runs');
+      else
         return (await import('../../files/sharedQuestions.ts')).openQuestionLink(workspace, link);
-      openDialog('runs');
       return true;
     case 'assignment':
       return (await import('../../store/homework/assignment.ts')).openAssignmentLink(

@@ -1,6 +1,6 @@
 import { containsSecret } from '../../../model/formats/containsSecret.ts';
 import type { RunAddress } from '../../../model/protocol/RunAddress.ts';
-import { layoutStore, OVERLAYS, type LayoutState } from '../../store/layout.ts';
+import { isGalleryOpen, layoutStore, OVERLAYS, type LayoutState } from '../../store/layout.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress, writeLinkAddress } from '../../store/lesson/lessonAddress.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
@@ -50,10 +50,11 @@ export function readOpened(workspace: Workspace): ShownScreen | null {
   });
 }
 
-export function overlayOf({ dialog, dialogLink, hasLinkSecret }: LayoutState): View | null {
+export function overlayOf(layout: LayoutState): View | null {
+  const { dialog, dialogLink, hasLinkSecret } = layout;
   const kind = OVERLAYS.find((one) => one === dialog);
-  // Each page of Learn has its own entry in the browser's history.
-  const id = kind === 'learn' ? (dialogLink ?? '') : '';
+  // The gallery and each page of Learn have their own entries in the browser's history.
+  const id = kind === 'learn' || isGalleryOpen(layout) ? (dialogLink ?? '') : '';
   return kind === undefined ? null : marked({ kind, id, link: dialogLink }, hasLinkSecret);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Result } from '../../../model/base/Result.ts';
 import { readAssignmentLink } from '../../../model/formats/homework/Assignment.ts';
-import { readQuestionLink } from '../../../model/formats/questions/questionFile.ts';
+import { readQuestionLink } from '../../../model/formats/questions/questionLink.ts';
 import { inflateJsonLink } from '../../../model/formats/runs/link.ts';
 import { readPairLink } from '../../../model/formats/runs/pairLink.ts';
 import { streamCodec } from '../../../model/formats/runs/streamCodec.ts';

@@ -2,9 +2,9 @@
 import { stalledClients } from './stalledClients.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import type { Outage } from '../../../model/protocol/Availability.ts';
-import type { ClientSecond } from '../../../model/protocol/messages.ts';
 import type { LanePeriod } from './laneSpans.ts';
 import type { ServiceSpan } from './serviceSpans.ts';
+import type { ClientSecond } from '../../../model/protocol/ClientsSummary.ts';
 
 export interface RequestDrop extends LanePeriod {
   readonly outage: Outage;

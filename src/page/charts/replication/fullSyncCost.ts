@@ -3,9 +3,9 @@
  * sync phases.
  */
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
-import type { ClientSecond } from '../../../model/protocol/messages.ts';
 import type { FullSyncView } from '../../../model/protocol/replication/StreamView.ts';
 import { syncPhases, type SyncPhase } from './syncPhases.ts';
+import type { ClientSecond } from '../../../model/protocol/ClientsSummary.ts';
 
 /** Position and width as fractions of the chart, from 0 to 1. */
 export interface ChartExtent {

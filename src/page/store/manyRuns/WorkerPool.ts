@@ -19,11 +19,15 @@ const NO_WORKER = {
   text: 'This page cannot start a background worker.',
 } as const;
 
+interface PendingRequest {
+  readonly onProgress: ((share: number) => void) | undefined;
+}
+
 export class WorkerPool implements Workers {
   readonly #cores = navigator.hardwareConcurrency || 2;
   readonly #reservedCores: () => number;
-  /** The number of pending requests for each worker. */
-  readonly #hosts = new Map<WorkerLink, number>();
+  /** The pending requests of each worker, which answers them in order. */
+  readonly #hosts = new Map<WorkerLink, PendingRequest[]>();
   #isClosed = false;
 
   constructor(reservedCores = (): number => 1) {
@@ -39,19 +43,23 @@ export class WorkerPool implements Workers {
     for (let n = this.#hosts.size; n < Math.min(WORKERS_MAX, count); n++) this.#start();
   }
 
-  readonly measure: Workers['measure'] = (plan) => this.ask('run.measure', plan);
+  readonly measure: Workers['measure'] = (plan, onProgress) =>
+    this.ask('run.measure', plan, onProgress);
   readonly playTrial: TrialWorkers['playTrial'] = (plan) => this.ask('run.trial', plan);
 
   /** Sends a request to the least busy worker. */
   async ask<K extends RequestName>(
     name: K,
     payload: Requests[K][0],
+    onProgress?: PendingRequest['onProgress'],
   ): Promise<Answer<Requests[K][1]>> {
     const host = this.#isClosed ? null : this.#handlePosition();
     if (host === null) return { ok: false, error: this.#isClosed ? STOPPED : NO_WORKER };
-    this.#count(host, 1);
+    const request = { onProgress };
+    const pending = this.#hosts.get(host) ?? [];
+    pending.push(request);
     const answer = await host.ask(name, payload);
-    this.#count(host, -1);
+    pending.splice(pending.indexOf(request), 1);
     return this.#isClosed ? { ok: false, error: STOPPED } : answer;
   }
 
@@ -63,21 +71,19 @@ export class WorkerPool implements Workers {
   }
 
   #handlePosition(): WorkerLink | null {
-    const [host = null, open] = [...this.#hosts].toSorted((a, b) => a[1] - b[1])[0] ?? [];
-    if (open === 0 || this.#hosts.size >= this.count) return host;
+    const [host = null, pending] =
+      [...this.#hosts].toSorted((a, b) => a[1].length - b[1].length)[0] ?? [];
+    if (pending?.length === 0 || this.#hosts.size >= this.count) return host;
     return this.#start() ?? host;
   }
 
   #start(): WorkerLink | null {
+    const pending: PendingRequest[] = [];
     const started: WorkerLink | null = newBackgroundLink(
       () => started && this.#hosts.delete(started),
+      { 'measure.progress': (share) => pending[0]?.onProgress?.(share) },
     );
-    if (started !== null) this.#hosts.set(started, 0);
+    if (started !== null) this.#hosts.set(started, pending);
     return started;
-  }
-
-  #count(host: WorkerLink, by: number): void {
-    const open = this.#hosts.get(host);
-    if (open !== undefined) this.#hosts.set(host, open + by);
   }
 }

@@ -1,14 +1,18 @@
-/** The store for the page's experiment: its definition (`Question`) and its results so far. */
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
-import type { RequestError } from '../../../model/protocol/messages.ts';
+/** Chooses and edits the page's experiment, and opens its runs. */
 import {
-  planExperiment,
-  playExperiment,
-  type Experiment,
-} from '../../../analysis/runs/experiments/Experiment.ts';
+  manyRunsStore,
+  type DotAddress,
+  type ManyRunsState,
+  type OwnSeeds,
+} from './manyRunsStore.ts';
+import { playQuestion } from './playQuestion.ts';
 import type { ReplayableRun } from '../../../analysis/runs/experiments/ManyRuns.ts';
-import type { Question } from '../../../model/formats/questions/Question.ts';
+import {
+  runCount,
+  RUNS_MAX,
+  SEEDS_MAX,
+  type Question,
+} from '../../../model/formats/questions/Question.ts';
 import {
   builtInQuestion,
   listTopics,
@@ -19,7 +23,6 @@ import { openRun } from '../actions.ts';
 import { behaviourOf } from '../behaviourOf.ts';
 import { layoutStore, openDialog } from '../layout.ts';
 import { historyKeyOf } from '../run.ts';
-import { acquirePool, drainPool, releasePool } from './experimentPool.ts';
 import type { SuggestedPlot } from '../../../analysis/runs/experiments/factors/choosePlot.ts';
 import {
   canUseLightWorkload,
@@ -27,67 +30,17 @@ import {
 } from '../../../analysis/runs/experiments/factors/fitWorkload.ts';
 import { withChoicesAsFactor } from '../../../analysis/runs/experiments/factors/offeredFactors.ts';
 import { plotOfRun, withPlot } from '../../../analysis/runs/experiments/factors/plotOfRun.ts';
-import { reuseRuns } from '../../../analysis/runs/experiments/factors/reuseRuns.ts';
-import { STOPPED, type Workers } from '../../../analysis/runs/experiments/Workers.ts';
 import { isBreaking } from '../../../analysis/runs/headline/faultKindIn.ts';
 import { factorsOf } from '../../../model/formats/questions/factors.ts';
-import { fail, ok } from '../../../model/base/Result.ts';
+import { ok } from '../../../model/base/Result.ts';
 import type { BuiltDeployment } from '../../../model/protocol/SetupObstacle.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { templateFor } from '../../../model/formats/setup/labSetup.ts';
 import type { Workspace } from '../session/session.ts';
+import { findOwnExperiment } from './ownExperiments.ts';
+import { newVisitId } from '../visits.ts';
+import { readChoices } from '../../../analysis/runs/experiments/planRuns.ts';
 
-type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
-
-export interface ManyRunsState {
-  /** The experiment definition currently in the form, or null if the form has never been opened. */
-  readonly question: Question | null;
-  /**
-   * The built-in experiment that the form started from (unmodified if `isUntouched`), or null if
-   * the definition came from the open run, a link or a file.
-   */
-  readonly topic: QuestionTopic | null;
-  readonly isUntouched: boolean;
-  /** Whether the form shows all fields. Otherwise it shows those of the plot, and an edit starts the runs. */
-  readonly isDetailed: boolean;
-  /**
-   * Seed settings chosen by the user. They are kept when another built-in experiment is selected.
-   */
-  readonly ownSeeds: OwnSeeds;
-  /**
-   * The number of seeds that the built-in experiment uses on the command line, or 0 if the
-   * experiment is not built in.
-   */
-  readonly fullSeeds: number;
-  /** The experiment that was started last. The form may have changed since. */
-  readonly experiment: Experiment | null;
-  /** Incremented whenever the experiment has new results. */
-  readonly version: number;
-  readonly isPlaying: boolean;
-  /** Wall-clock time spent on the experiment's runs. */
-  readonly elapsedMs: number;
-  readonly error: RequestError | null;
-  /** The `visitId` of the run that was last opened from the experiment's results. */
-  readonly openedVisit: string | null;
-  /**
-   * The initial number of inputs of the run that was last opened from the experiment's results. If
-   * the run now has more inputs, the user has modified it.
-   */
-  readonly openedInputs: number;
-  /** The dot whose run was opened last, which is selected when the user returns. */
-  readonly openedDot: DotAddress | null;
-  /** The `RunState.visitId` of the run from which the question was built. */
-  readonly plottedVisit: string | null;
-}
-
-export interface DotAddress {
-  readonly choice: number;
-  readonly inCase: number;
-  readonly seed: number;
-}
-
-/** Minimum interval between redraws of the results. */
-const REDRAW_MS = 300;
 /**
  * A built-in experiment starts with at most this many seeds, so that one click does not start
  * minutes of work.
@@ -97,27 +50,6 @@ const FIRST_SEEDS = 20;
 const LEAD_US = 1_500_000;
 const BUILDING_INPUTS: ReadonlySet<string> = new Set(['operation.start', 'setting.set']);
 
-export const manyRunsStore = createStore<ManyRunsState>()(() => ({
-  question: null,
-  topic: null,
-  isUntouched: false,
-  isDetailed: false,
-  ownSeeds: {},
-  fullSeeds: 0,
-  experiment: null,
-  version: 0,
-  isPlaying: false,
-  elapsedMs: 0,
-  error: null,
-  openedVisit: null,
-  openedInputs: 0,
-  openedDot: null,
-  plottedVisit: null,
-}));
-
-/** Identifies the call of `playQuestion` that is running. */
-let attempt: symbol | null = null;
-let runningJobs: Promise<unknown> = Promise.resolve();
 /** The open run's history when it was last plotted. */
 let plottedHistory = '';
 /** The open run's deployment when the form was opened, or null if the user has not changed it. */
@@ -125,10 +57,6 @@ let builtSetup: RunSetup | null = null;
 
 /** The deployment of Test, if that page has opened the form. It replaces the open run's. */
 let testedSetup: RunSetup | null = null;
-
-export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
-  return useStore(manyRunsStore, select);
-}
 
 /**
  * Prepares the page when it opens. Unless the user has chosen or changed a question, it plots the
@@ -152,7 +80,13 @@ export async function prepareQuestion(workspace: Workspace): Promise<void> {
   if (isRebuilt) plotOpenRun(workspace);
 }
 
-/** Opens the page with the open run's faults, plotted against one setting. */
+/** Leaves the gallery for a plot of the open run, which `prepareQuestion` builds. */
+export function startExperiment(): void {
+  manyRunsStore.setState({ question: null });
+  openDialog('runs');
+}
+
+/** Opens the page with the open run's faults,plotted against one setting. */
 export function plotOpenRun(workspace: Workspace, plot?: SuggestedPlot): void {
   const run = workspace.session.state;
   const { question: previous, ownSeeds } = manyRunsStore.getState();
@@ -237,26 +171,40 @@ export function chooseTopic(workspace: Workspace, topic: QuestionTopic): void {
     fullSeeds,
     isUntouched: true,
     isDetailed: true,
+    ownId: null,
     error: null,
   });
 }
 
-/** Extends the finished built-in experiment to as many seeds as it uses on the command line. */
-export function playFullSeeds(workspace: Workspace): void {
-  const { experiment, fullSeeds } = manyRunsStore.getState();
+/** The next number of seeds: that of a built-in experiment on the command line, or three times as many. */
+export function moreSeedsOf({ experiment, fullSeeds }: ManyRunsState): number {
+  if (experiment === null) return 0;
+  const { question } = experiment.many;
+  const most = Math.min(SEEDS_MAX, Math.floor(RUNS_MAX / runCount({ ...question, seeds: 1 })));
+  const seeds = fullSeeds > question.seeds ? fullSeeds : Math.min(most, 3 * question.seeds);
+  return readChoices({ ...question, seeds }).ok ? seeds : question.seeds;
+}
+
+export function playMoreSeeds(workspace: Workspace): void {
+  const { experiment } = manyRunsStore.getState();
   if (experiment === null) return;
-  const many = experiment.many.withSeeds(fullSeeds);
+  const many = experiment.many.withSeeds(moreSeedsOf(manyRunsStore.getState()));
   manyRunsStore.setState({ question: many.question, experiment: { ...experiment, many } });
   void playQuestion(workspace);
 }
 
 export function editQuestion(workspace: Workspace, edited: Question): void {
-  const { question: previous, isDetailed } = manyRunsStore.getState();
+  const { question: previous, isDetailed, ownId } = manyRunsStore.getState();
   const isRefitted =
     previous?.settings === edited.settings &&
     canUseLightWorkload(previous) !== canUseLightWorkload(edited);
   const question = isRefitted ? withFittingWorkload(edited) : edited;
-  manyRunsStore.setState({ question, isUntouched: false, error: null });
+  manyRunsStore.setState({
+    question,
+    ownId: ownId ?? newVisitId(),
+    isUntouched: false,
+    error: null,
+  });
   if (!isDetailed) void playQuestion(workspace);
 }
 
@@ -283,71 +231,10 @@ export function openQuestion(workspace: Workspace, question: Question, starts = 
   const isPlot = factorsOf(question).length > 0 && cases.length === 1;
   const isDetailed = !isPlot || requirements.length > 0 || worst > 0;
   const origin = { topic: null, fullSeeds: 0, isUntouched: false, plottedVisit: null };
-  manyRunsStore.setState({ question, isDetailed, ...origin });
+  const ownId = findOwnExperiment(question) ?? null;
+  manyRunsStore.setState({ question, isDetailed, ownId, ...origin });
   openDialog('runs');
   if (starts) void playQuestion(workspace);
-}
-
-/** Runs the form's experiment. The runs that the previous experiment has finished are not repeated. */
-export async function playQuestion(workspace: Workspace): Promise<void> {
-  const { question, experiment: previous, elapsedMs } = manyRunsStore.getState();
-  if (question === null) return;
-  const isResumed = previous?.many.question === question;
-  const read = isResumed ? ({ ok: true, value: previous } as const) : planExperiment(question);
-  if (!read.ok) {
-    stopPlaying(workspace);
-    return manyRunsStore.setState({ error: read.error });
-  }
-  const { many } = read.value;
-  if (previous !== null && !isResumed) reuseRuns(previous.many, many);
-  // The time of reused runs counts, so that the estimate of the remaining time stays right.
-  const reusedMs = (elapsedMs * many.done) / (previous?.many.done || 1);
-  const beganMs = performance.now() - (isResumed ? elapsedMs : reusedMs);
-  let drawnMs = 0;
-  let drawnSeeds = 0;
-  const publish = (more: Partial<ManyRunsState>): void => {
-    drawnMs = performance.now();
-    drawnSeeds = many.completeSeeds;
-    manyRunsStore.setState(({ version }) => ({
-      version: version + 1,
-      elapsedMs: drawnMs - beganMs,
-      ...more,
-    }));
-  };
-  const isReplacing = attempt !== null;
-  const own = (attempt = Symbol());
-  publish({ experiment: read.value, isPlaying: true, error: null, openedDot: null });
-  if (isReplacing) await drainPool(runningJobs);
-  if (attempt !== own) return;
-  const jobs = playExperiment(read.value, workersOf(workspace, own), () => {
-    const isFirstAnswer = drawnSeeds === 0 && many.completeSeeds > 0;
-    if (attempt === own && (isFirstAnswer || performance.now() - drawnMs >= REDRAW_MS)) publish({});
-  });
-  runningJobs = jobs;
-  const failure = await jobs;
-  if (attempt !== own) return;
-  releasePool(workspace, failure === null ? 'finished' : 'aborted');
-  attempt = null;
-  publish({ isPlaying: false, error: failure });
-}
-
-/** The pool's workers, which take no further runs once another attempt has begun. */
-function workersOf(workspace: Workspace, own: symbol): Workers {
-  const pool = acquirePool(workspace);
-  return {
-    get count() {
-      return pool.count;
-    },
-    measure: async (plan) => (attempt === own ? pool.measure(plan) : fail(STOPPED)),
-  };
-}
-
-/** Stops the experiment and keeps the results so far. */
-export function stopPlaying(workspace: Workspace): void {
-  if (attempt === null) return;
-  releasePool(workspace, 'aborted');
-  attempt = null;
-  manyRunsStore.setState(({ version }) => ({ version: version + 1, isPlaying: false }));
 }
 
 export function opensAtUs({ faultUs }: Pick<ReplayableRun, 'faultUs'>): number {

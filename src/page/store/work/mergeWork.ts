@@ -22,7 +22,7 @@ const KINDS: readonly (readonly [keys: RegExp, merge: Merge])[] = [
   // Another name would select other seeds, and so hide the stored solutions.
   [/^seedName\./, (older) => older],
   [/^carried\./, (older) => older],
-  [/^(?:studentName|assignment|lessonBegun)$/, (_older, newer) => newer],
+  [/^(?:studentName|assignment|lessonBegun|experiment\.[\w-]+)$/, (_older, newer) => newer],
 ];
 
 export function isWorkKey(key: string): boolean {

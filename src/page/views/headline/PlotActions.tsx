@@ -1,7 +1,8 @@
 import { choosePlot } from '../../../analysis/runs/experiments/factors/choosePlot.ts';
 import { nameFactor } from '../../../text/sentences/manyRuns/describeFactors.ts';
 import { openDialog } from '../../store/layout.ts';
-import { isViewingRun, plotOpenRun, useManyRuns } from '../../store/manyRuns/manyRuns.ts';
+import { isViewingRun, plotOpenRun } from '../../store/manyRuns/manyRuns.ts';
+import { useManyRuns } from '../../store/manyRuns/manyRunsStore.ts';
 import { useT } from '../shared/language/useT.ts';
 import { Action } from './Action.ts';
 import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';

@@ -1,6 +1,6 @@
 /** The figures of one second that the timeline's load tracks draw. */
-import type { ClientSecond } from '../../../model/protocol/messages.ts';
 import { countFailures } from '../../../model/protocol/metrics/requestShares.ts';
+import type { ClientSecond } from '../../../model/protocol/ClientsSummary.ts';
 
 export interface LoadSecond {
   readonly served: number;

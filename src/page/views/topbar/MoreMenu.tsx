@@ -1,14 +1,7 @@
 import { Ellipsis } from 'lucide-react';
 import { useT } from '../shared/language/useT.ts';
 import { openRun, randomSeed } from '../../store/actions.ts';
-import {
-  canOpenStart,
-  openDialog,
-  openPlace,
-  setPresenting,
-  showSettings,
-  usePlace,
-} from '../../store/layout.ts';
+import { canOpenStart, openDialog, setPresenting, showSettings } from '../../store/layout.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openLearn } from '../../store/learn.ts';
@@ -23,6 +16,7 @@ import { UndoItems } from '../shared/undo/lazyUndo.ts';
 import { useHasTopBar } from '../shared/runData/useHasTopBar.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
 import { useRun, useSession, useWorkspace } from '../../store/session/context.ts';
+import { openPlace, usePlace } from '../../store/places.ts';
 
 interface MoreMenuProps {
   readonly isNarrow: boolean;

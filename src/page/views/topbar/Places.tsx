@@ -1,4 +1,5 @@
-import { openPlace, PLACES, useLayout, usePlace, type PlaceName } from '../../store/layout.ts';
+import { useLayout } from '../../store/layout.ts';
+import { openPlace, PLACES, usePlace, type PlaceName } from '../../store/places.ts';
 import { openLearn } from '../../store/learn.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';

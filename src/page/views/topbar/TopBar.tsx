@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { copyText } from '../../store/clipboard.ts';
-import { openDialog, usePlace } from '../../store/layout.ts';
+import { openDialog } from '../../store/layout.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useT } from '../shared/language/useT.ts';
 import { UndoButtons } from '../shared/undo/lazyUndo.ts';
@@ -12,6 +12,7 @@ import { MoreMenu } from './MoreMenu.tsx';
 import { Places } from './Places.tsx';
 import { SearchButton } from './SearchButton.tsx';
 import { useRun } from '../../store/session/context.ts';
+import { usePlace } from '../../store/places.ts';
 import styles from './TopBar.module.css';
 
 interface TopBarProps {

@@ -5,7 +5,6 @@
 import { applicationSummary } from '../clients/applicationRuntime.ts';
 import { isSentinel, holdsData } from '../../../model/protocol/deployment.ts';
 import type { FailoverPhases, ManualFailover } from '../../../model/protocol/failover/Failover.ts';
-import type { ClientSecond } from '../../../model/protocol/messages.ts';
 import type { ProcessSetup } from '../../../model/protocol/RunSetup.ts';
 import type { RecoverySummary } from '../../../model/protocol/RecoverySummary.ts';
 import type { RunSummary } from '../../../model/protocol/Summary.ts';
@@ -62,6 +61,7 @@ import { summarizeLoad } from './load/summarizeLoad.ts';
 import { isRelevantFailover, summarizeLab } from './lab/summarizeLab.ts';
 import { isClusterWorld } from '../kernel/Deployment.ts';
 import { listEpisodes } from './episodes/listEpisodes.ts';
+import type { ClientSecond } from '../../../model/protocol/ClientsSummary.ts';
 
 /**
  * Maximum number of failovers that are described in detail for the UI; older ones appear only on

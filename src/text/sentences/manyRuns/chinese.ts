@@ -3,6 +3,8 @@ import { CHINESE_METRICS } from '../metrics/chinese.table.ts';
 import { experimentStrings } from '../metrics/metricStrings.ts';
 import type { english } from './english.ts';
 import { factorsChinese } from './factorsChinese.ts';
+import { durationChinese } from './durationChinese.ts';
+import { galleryChinese } from './galleryChinese.ts';
 import { plotChinese } from './plotChinese.ts';
 import { settingsChinese } from './settingsChinese.ts';
 
@@ -111,6 +113,7 @@ export const chinese: Translated<typeof english> = {
   addDemand: '添加要求',
   demand: '要求 {{number}}',
   metric: '指标',
+  atLeast: '至少',
   atMost: '至多',
   percent: '达标比例 %',
   inCase: '情形',
@@ -124,7 +127,6 @@ export const chinese: Translated<typeof english> = {
   progress: '已完成的模拟次数',
   nothingHappens: '请添加故障情形，或启用最坏情况搜索。',
   changed: '问题已修改，以下是修改前的结果。',
-  soFar: '初步结果（已完成 {{done}} 次模拟，共 {{runs}} 次）：',
   starting: '首批模拟正在进行…',
   runsDone: '已完成 {{done}} 次，共 {{runs}} 次',
   runsDoneTimeLeft: '已完成 {{done}} 次，共 {{runs}} 次，约剩 {{time}}',
@@ -149,6 +151,8 @@ export const chinese: Translated<typeof english> = {
   case_freeze: '主节点无响应 {{seconds}} s',
   case_cutOff: '主节点被隔离 {{seconds}} s',
   case_machine: '主节点的机器断电',
+  case_anyNode: '随机终止一个节点',
+  case_anyTwo: '相隔 {{seconds}} s 随机终止两个节点',
   case_restart: '主节点被立即重启',
   case_together: '主节点与其从节点同时宕机',
   case_inTurn: '从节点宕机，{{seconds}} s 后其主节点宕机',
@@ -232,13 +236,11 @@ export const chinese: Translated<typeof english> = {
     '搜索会忽略这里的种子数：每个故障序列只测试一次，最严重的再用 {{seeds}} 个种子重跑。点击“分析”可按你设定的种子数模拟该序列。',
 
   ...plotChinese,
+  ...galleryChinese,
+  ...durationChinese,
   chartTitle: '{{metric}}：{{case}}',
   ofRuns: '共 {{runs}} 次',
   rarely: '{{runs}} 次中出现 {{some}} 次，最大 {{most}}',
-  real: '实测 7.0.15',
-  realNote: '空心点：真实 redis-server 的实测记录，所有节点在同一台机器上。',
-  legend: '每个点代表一次模拟，选中即可打开。竖线是中位数，范围是第 5–95 百分位。',
-  runsOf: '{{choice}} 的各次模拟，{{title}}',
   runSeed: '种子 {{seed}}',
   runOutage: '中断 {{outage}}',
   runNotBack: '模拟在 {{at}} 结束时，客户端仍在报错',
@@ -328,10 +330,7 @@ export const chinese: Translated<typeof english> = {
   error_workloadOrder: '“{{line}}”的顺序有误。请按时间顺序列出对客户端的修改。',
   error_tooManyRuns: '这个问题需要模拟 {{runs}} 次，超过了 {{max}} 次的上限。',
   error_noWorker: '本页面无法启动后台线程。',
-  moreSeeds: '用 {{seeds}} 个种子运行',
-  moreSeedsCost: '还需模拟 {{runs}} 次，在这台电脑上约需 {{time}}',
   columnMedian: '中位数',
   columnRange: '第 5–95 百分位',
   columnAffected: '受影响模拟数',
-  columnAll: '模拟总次数',
 };

@@ -85,8 +85,7 @@ function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const metric = cases[0]?.metrics[0] ?? 'longestOutageS';
   const isLed =
     requirements.length === 0 || metric === 'migrationTimeS' || metric === 'servedPerSecond';
-  const sweep = readSweep(many, 0, metric);
-  const effects = sweep === null ? [] : describeEffects(t, sweep);
+  const effects = describeEffects(t, readSweep(many, 0, metric));
   const played = valid.map((at) => ({ settings: choices[at] ?? '', runs: many.played(at, 0) }));
   const verdicts = requirements.length > 0 ? describeRequirements(t, many, verdict, runs) : [];
   const others = describeUnrecoveredCases(t, many, valid, 1);

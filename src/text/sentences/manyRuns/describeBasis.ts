@@ -17,16 +17,20 @@ import { writeWorkloadChange } from '../../../model/formats/settings/workloadSet
 import type { WorkloadSetup } from '../../../model/protocol/RunSetup.ts';
 import { describeSettings } from './describeSettings.ts';
 import { haveTraffic } from '../../../analysis/runs/experiments/planRuns.ts';
+import { durationUsIn } from '../../../analysis/runs/experiments/timedCases.ts';
+import { formatSpan } from '../../../model/base/formatTime.ts';
 
 export function describeBasis(t: T, question: Question): readonly string[] {
   const setup = deployedBy(question);
   const directives = directivesOf(setup).join('; ');
+  const durationUs = durationUsIn(question);
   const mbit = setup.network.bandwidthBps / 1e6;
   return [
     t('runs.basis', { deployment: describeDeployment(t, question) }),
     directives === '' ? t('runs.basisDefaults') : t('runs.basisDirectives', { directives }),
     ...(mbit > 0 ? [t('runs.basisBandwidth', { mbit })] : []),
     ...describeLoad(t, question),
+    ...(durationUs === null ? [] : [t('runs.basisDuration', { time: formatSpan(durationUs) })]),
     ...describeNearestServers(t, question),
   ];
 }

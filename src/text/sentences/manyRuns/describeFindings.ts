@@ -11,12 +11,13 @@ import {
   type MetricName,
 } from '../../../model/formats/questions/metrics.ts';
 import { isInBytes, unitUsOf } from '../../../model/formats/settings/amountOf.ts';
-import { SECOND_US } from '../../../model/base/timeUnits.ts';
+import { DAY_US, HOUR_US, MINUTE_US, SECOND_US } from '../../../model/base/timeUnits.ts';
 import type { T } from '../../i18n/translate.ts';
 import {
   describeLevel,
   describeLevelAsCondition,
   formatAmount,
+  isLongSpan,
   nameDuration,
   nameFactor,
 } from './describeFactors.ts';
@@ -24,6 +25,7 @@ import { formatWithUnit } from './describeQuestion.ts';
 import { capitalized } from './describeSettings.ts';
 import { withUnfinished } from './describeUnfinished.ts';
 import { metricText } from '../metrics/metricTexts.ts';
+import type { FactorEffect } from '../../../analysis/runs/experiments/factors/judgeEffect.ts';
 
 /** Returns the headline, and then the further sentences. */
 export function describeFindings(t: T, sweep: Sweep): readonly string[] {
@@ -57,12 +59,36 @@ function describeEffect(t: T, name: MetricName, finding: FactorFinding): string 
     const params = { ...subject, event: metricText(t, name, 'event'), from, to, some, runs };
     return t(isRising ? 'runs.finding_above' : 'runs.finding_below', params);
   }
+  if (name === 'availabilityPercent') return describeDowntime(t, finding, effect);
   const [low, high] = [effect.from, effect.to].map((at) =>
     describeTypical(t, name, distributions[at]),
   );
   // Ranks can differ although the medians do not, for example if few runs are affected.
   const figures = low === high ? 'Plain' : '';
   const kind = effect.kind === 'difference' ? 'differs' : isRising ? 'rises' : 'falls';
+  return t(`runs.finding_${kind}${figures}`, { ...subject, from, to, low, high });
+}
+
+/** States an effect on the availability as one on the downtime, which is easier to picture. */
+function describeDowntime(
+  t: T,
+  { factor, means }: FactorFinding,
+  effect: Extract<FactorEffect, { from: number }>,
+): string {
+  const order = [effect.to, effect.from];
+  const [from, to] = order.map((at) =>
+    describeLevel(t, factor.setting, factor.levels[at]?.value ?? ''),
+  );
+  const [lowUs = 0, highUs = 0] = order.map((at) => (1 - (means[at] ?? 0) / 100) * DAY_US);
+  const [low, high] = [lowUs, highUs].map((us) =>
+    us < 2 * MINUTE_US ? `${Math.round(us / SECOND_US)} s` : `${Math.round(us / MINUTE_US)} min`,
+  );
+  // The effect is that on the runs' ranks, which a single long outage can contradict.
+  const figures = lowUs < highUs && low !== high ? '' : 'Plain';
+  const kind =
+    effect.kind === 'difference' ? 'differs' : effect.to < effect.from ? 'rises' : 'falls';
+  const metric = t(figures === '' ? 'runs.meanDowntime' : 'runs.downtime');
+  const subject = { factor: nameFactor(t, factor.setting), metric };
   return t(`runs.finding_${kind}${figures}`, { ...subject, from, to, low, high });
 }
 
@@ -73,7 +99,9 @@ function describeSlope(t: T, name: MetricName, { factor }: FactorFinding, slope:
   const base = isInBytes(setting) ? 1_024 : 10;
   const power = base ** Math.floor(Math.log(half) / Math.log(base) + 1e-9);
   // A second is the natural step of a duration, and a count has no step below 1.
-  const step = unitUs === null ? Math.max(1, power) : Math.min(power, SECOND_US / unitUs);
+  const spanUs = [HOUR_US, MINUTE_US].find((us) => isLongSpan(setting) && us <= half * SECOND_US);
+  const shortStep = unitUs === null ? Math.max(1, power) : Math.min(power, SECOND_US / unitUs);
+  const step = spanUs ? spanUs / SECOND_US : shortStep;
   const params = {
     factor: (unitUs === null ? nameFactor : nameDuration)(t, setting),
     metric: metricText(t, name, 'noun'),

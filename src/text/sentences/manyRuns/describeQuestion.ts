@@ -7,7 +7,7 @@ import { translateOptional, type T } from '../../i18n/translate.ts';
 import { holdsData, isSentinel } from '../../../model/protocol/deployment.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { directivesOf } from '../../../model/formats/settings/directivesOf.ts';
-import { sitesOf } from '../../../analysis/runs/experiments/editQuestion.ts';
+import { setsSetting, sitesOf } from '../../../analysis/runs/experiments/editQuestion.ts';
 import {
   METRICS,
   type MetricName,
@@ -17,9 +17,16 @@ import type { FaultSequence } from '../../../analysis/runs/experiments/searchFau
 import type { Case, Question } from '../../../model/formats/questions/Question.ts';
 import { redactCase } from '../../../model/formats/questions/redactQuestion.ts';
 import { redact } from '../../../model/formats/redact.ts';
-import { FAULT_LENGTH } from '../../../model/formats/settings/readExperimentSettings.ts';
-import { findSetting, splitSettings } from '../../../model/formats/settings/Setting.ts';
-import { kindOf, splitsClients } from '../../../analysis/runs/experiments/defaultCases.ts';
+import {
+  FAILURE_INTERVAL,
+  FAULT_LENGTH,
+} from '../../../model/formats/settings/readExperimentSettings.ts';
+import { splitSettings } from '../../../model/formats/settings/Setting.ts';
+import {
+  cutsOffMasterAndClient,
+  kindOf,
+  splitsClients,
+} from '../../../analysis/runs/experiments/defaultCases.ts';
 import { deployedBy } from '../../../analysis/runs/experiments/builtInQuestions.ts';
 import { modeOf } from '../../../model/formats/settings/withTopology.ts';
 import { isServerSetting, serverIn } from '../../../model/formats/settings/serverSetting.ts';
@@ -30,6 +37,9 @@ import {
 } from '../../../model/protocol/servers/serverNames.ts';
 import { serverVersion } from '../../../model/formats/settings/serverFacts.ts';
 import { describeSettings, hasWords, LABEL_CHARS } from './describeSettings.ts';
+import type { RecurringFailures } from '../../../model/formats/faults/randomFaults.ts';
+import { formatSpan } from '../../../model/base/formatTime.ts';
+import { recurringOf } from '../../../analysis/runs/experiments/timedCases.ts';
 
 /** Maximum number of characters of configuration directives in an exported image's caption. */
 const DIRECTIVES_CHARS = 120;
@@ -123,15 +133,23 @@ export function describeCase(
   const typical = kindOf(faults, deployed);
   if (name !== '' || faults.length === 0) return name || t('runs.caseNoFault');
   if (question.cases.length === 1 && splitsClients(faults)) return t('runs.caseSplitClients');
+  const recurring = recurringOf(faults, deployed);
+  if (recurring !== null) return describeRecurring(t, recurring, question);
   const quoted = `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
-  if (!setsFaultLength(question)) return typical ? t(`runs.case_${typical.kind}`, typical) : quoted;
+  // With this setting, the time that a case gives for its repair does not apply.
+  if (!setsSetting(question, FAULT_LENGTH))
+    return typical ? t(`runs.case_${typical.kind}`, typical) : quoted;
+  if (question.cases.length === 1 && cutsOffMasterAndClient(faults, deployed))
+    return t('runs.variedCaseSplit');
   const varied = typical && translateOptional(t, `runs.variedCase_${typical.kind}`);
   return varied || t('runs.variedCase', { faults: quoted });
 }
 
-/** With this setting, the time that a case gives for its repair does not apply. */
-function setsFaultLength({ settings, choices }: Question): boolean {
-  return [settings, ...choices].some((text) => findSetting(splitSettings(text), FAULT_LENGTH));
+function describeRecurring(t: T, failures: RecurringFailures, question: Question): string {
+  const { of, everyUs, forUs } = failures;
+  if ([FAULT_LENGTH, FAILURE_INTERVAL].some((name) => setsSetting(question, name)))
+    return t(`runs.randomCase_${of}`);
+  return t(`runs.recurringCase_${of}`, { every: formatSpan(everyUs), length: formatSpan(forUs) });
 }
 
 /** Formats a value without its unit. */

@@ -3,7 +3,7 @@
  * replicas". A directive keeps its redis.conf form, which is the name that its users know.
  */
 import { shorten } from '../../../model/base/shorten.ts';
-import { formatDuration } from '../../../model/base/formatTime.ts';
+import { formatDuration, formatSpan } from '../../../model/base/formatTime.ts';
 import {
   BANDWIDTH_UNITS,
   BYTE_UNITS,
@@ -19,6 +19,7 @@ import type { Setting } from '../../../model/formats/settings/Setting.ts';
 import { placementIn } from '../../../model/formats/settings/withSites.ts';
 import { translateOptional, type Params, type T } from '../../i18n/translate.ts';
 import { SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
+import { SECOND_US } from '../../../model/base/timeUnits.ts';
 
 export interface SettingWords {
   /** Names the setting on its own, as in a menu: "No replicas". */
@@ -49,6 +50,10 @@ const duration =
     const isWholeMs = us % 1_000 === 0;
     return us >= 0 ? ['', { time: isWholeMs ? `${us / 1_000} ms` : formatDuration(us) }] : null;
   };
+const span: Reader = (value) => {
+  const us = parseDurationUs(value, SECOND_US);
+  return us >= 0 ? ['', { time: formatSpan(us) }] : null;
+};
 const option: Reader = (value) => [`_${value.toLowerCase()}`, {}];
 const text: Reader = (value) => ['', { value }];
 const clientSites: Reader = (value) => {
@@ -90,7 +95,9 @@ const READERS: Readonly<Record<string, Reader>> = {
   replay: text,
   latency: duration(1_000),
   'replication-delay': duration(1_000),
-  'fault-length': duration(1_000_000),
+  'fault-length': span,
+  'failure-interval': span,
+  duration: span,
   jitterUs: duration(1),
   clientLatencyUs: duration(1),
   lossPermille: number(COUNT_UNITS, 10),

@@ -22,6 +22,7 @@ export function withUnfinished(
   choices: readonly ChoiceRuns[],
   sentences: readonly string[],
 ): readonly string[] {
+  if (metric === 'unrecoveredRuns' && sentences.length > 0) return sentences;
   const unrecovered = describeUnrecovered(t, choices);
   if (metric === 'lostWrites') return [...sentences, ...describeAtRisk(t, choices), ...unrecovered];
   if (unrecovered.length === 0 || !growsUntilRecovery(metric))

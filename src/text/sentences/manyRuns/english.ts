@@ -1,6 +1,8 @@
 import { EXPERIMENT_METRICS } from '../../../model/protocol/metrics/experimentMetrics.table.ts';
 import { experimentStrings } from '../metrics/metricStrings.ts';
 import { factorsEnglish } from './factorsEnglish.ts';
+import { durationEnglish } from './durationEnglish.ts';
+import { galleryEnglish } from './galleryEnglish.ts';
 import { plotEnglish } from './plotEnglish.ts';
 import { settingsEnglish } from './settingsEnglish.ts';
 
@@ -117,6 +119,7 @@ export const english = {
   addDemand: 'Add a requirement',
   demand: 'Requirement {{number}}',
   metric: 'Metric',
+  atLeast: 'at least',
   atMost: 'at most',
   percent: 'in % of runs',
   inCase: 'When',
@@ -131,7 +134,6 @@ export const english = {
   progress: 'Runs finished',
   nothingHappens: 'Add a fault case, or turn on the worst-case search.',
   changed: 'The question has changed. These results are for the previous question.',
-  soFar: 'Preliminary, after {{done}} of {{runs}} runs:',
   starting: 'The first runs are in progress…',
   runsDone: '{{done}} of {{runs}} runs',
   runsDoneTimeLeft: '{{done}} of {{runs}} runs, about {{time}} left',
@@ -156,6 +158,8 @@ export const english = {
   case_freeze: 'a master freezes for {{seconds}} s',
   case_cutOff: 'a master is partitioned for {{seconds}} s',
   case_machine: 'a master’s machine loses power',
+  case_anyNode: 'a random node is killed',
+  case_anyTwo: 'two random nodes are killed {{seconds}} s apart',
   case_restart: 'a master is restarted immediately',
   case_together: 'a master and its replica fail together',
   case_inTurn: 'a replica fails and its master fails {{seconds}} s later',
@@ -253,14 +257,11 @@ export const english = {
     'The search ignores this number. It tests each fault sequence once and reruns the worst with {{seeds}} seeds. Select “Analyse” to run a sequence with your number of seeds.',
 
   ...plotEnglish,
+  ...galleryEnglish,
+  ...durationEnglish,
   chartTitle: '{{metric}}: {{case}}',
   ofRuns: 'of {{runs}}',
   rarely: 'up to {{most}}, in {{some}} of {{runs}} runs',
-  real: 'real 7.0.15',
-  realNote: 'Hollow dots are recorded runs of a real redis-server, with all nodes on one machine.',
-  legend:
-    'Each dot is one run; select it to open it. The line marks the median. The range is the 5th–95th percentile.',
-  runsOf: 'Runs of {{choice}}, {{title}}',
   runSeed: 'Seed {{seed}}',
   runOutage: 'outage of {{outage}}',
   runNotBack: 'clients were still failing when the run ended at {{at}}',
@@ -358,12 +359,9 @@ export const english = {
     '“{{line}}” is out of order. List the changes to the clients in the order of their times.',
   error_tooManyRuns: 'This question needs {{runs}} runs, but the limit is {{max}}.',
   error_noWorker: 'This page cannot start a background worker.',
-  moreSeeds: 'Run with {{seeds}} seeds',
-  moreSeedsCost: '{{runs}} more runs, about {{time}} on this computer',
   columnMedian: 'Median',
   columnRange: '5th–95th percentile',
   columnAffected: 'Runs affected',
-  columnAll: 'All runs',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -64,6 +64,7 @@ export const factorsChinese: Translated<typeof factorsEnglish> = {
   variedCase_stall: '机房之间发生网络分区',
   variedCase_freeze: '主节点无响应',
   variedCase_cutOff: '主节点被隔离',
+  variedCaseSplit: '主节点与部分客户端一起被分区隔离',
   variedCase_blackout: '所有机器断电',
   variedCase: '{{faults}}（修复时间由 fault-length 决定）',
 

@@ -70,6 +70,7 @@ export const factorsEnglish = {
   variedCase_stall: 'the sites are partitioned',
   variedCase_freeze: 'a master freezes',
   variedCase_cutOff: 'a master is partitioned',
+  variedCaseSplit: 'a master is partitioned with some clients',
   variedCase_blackout: 'all machines lose power',
   variedCase: '{{faults}}, with the repair moved by fault-length',
 

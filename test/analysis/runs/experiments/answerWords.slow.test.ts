@@ -13,11 +13,8 @@ import { faultsOf, singleFaults } from '../../../../src/analysis/runs/experiment
 import { readFaults } from '../../../../src/model/formats/faults/readFaults.ts';
 import { readSettings } from '../../../../src/model/formats/settings/readSettings.ts';
 import { builtInQuestion } from '../../../../src/analysis/runs/experiments/builtInQuestions.ts';
-import {
-  chooseSeeds,
-  chooseTopic,
-  manyRunsStore,
-} from '../../../../src/page/store/manyRuns/manyRuns.ts';
+import { chooseSeeds, chooseTopic } from '../../../../src/page/store/manyRuns/manyRuns.ts';
+import { manyRunsStore } from '../../../../src/page/store/manyRuns/manyRunsStore.ts';
 import { chinese } from '../../../../src/text/sentences/manyRuns/chinese.ts';
 import { english } from '../../../../src/text/sentences/manyRuns/english.ts';
 import { describeAnswer } from '../../../../src/text/sentences/manyRuns/describeAnswer.ts';

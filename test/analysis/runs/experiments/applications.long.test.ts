@@ -5,11 +5,11 @@ import {
 } from '../../../../src/analysis/runs/experiments/Experiment.ts';
 import { runRows } from '../../../../src/analysis/runs/experiments/runRows.ts';
 import { answerText } from '../../../../src/node/cli/try/answerText.ts';
+import { readQuestionFile } from '../../../../src/model/formats/questions/questionFile.ts';
 import {
-  readQuestionFile,
   readQuestionLink,
   writeQuestionLink,
-} from '../../../../src/model/formats/questions/questionFile.ts';
+} from '../../../../src/model/formats/questions/questionLink.ts';
 import '../../../support/ApplicationRun.ts';
 import { answered, caseOf, questionOf, valueOf } from '../../../support/manyRuns.ts';
 

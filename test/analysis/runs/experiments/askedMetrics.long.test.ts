@@ -11,11 +11,11 @@ import {
   type MetricName,
 } from '../../../../src/model/formats/questions/metrics.ts';
 import type { Question } from '../../../../src/model/formats/questions/Question.ts';
+import { readQuestionFile } from '../../../../src/model/formats/questions/questionFile.ts';
 import {
-  readQuestionFile,
   readQuestionLink,
   writeQuestionLink,
-} from '../../../../src/model/formats/questions/questionFile.ts';
+} from '../../../../src/model/formats/questions/questionLink.ts';
 import { readShard, writeShard } from '../../../../src/node/cli/try/shardFile.ts';
 import { addStrings, translatorFor } from '../../../../src/text/i18n/translate.ts';
 import { describeAnswer } from '../../../../src/text/sentences/manyRuns/describeAnswer.ts';

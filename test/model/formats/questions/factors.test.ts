@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import { splitValues, factorsOf } from '../../../../src/model/formats/questions/factors.ts';
 import {
   readQuestionFile,
-  readQuestionLink,
   writeQuestionFile,
-  writeQuestionLink,
 } from '../../../../src/model/formats/questions/questionFile.ts';
+import {
+  readQuestionLink,
+  writeQuestionLink,
+} from '../../../../src/model/formats/questions/questionLink.ts';
 import { amountOf } from '../../../../src/model/formats/settings/amountOf.ts';
 import { valueOf } from '../../../support/manyRuns.ts';
 

@@ -4,10 +4,12 @@ import { planExperiment } from '../../../../src/analysis/runs/experiments/Experi
 import {
   isSameDeployment,
   readQuestionFile,
-  readQuestionLink,
   writeQuestionFile,
-  writeQuestionLink,
 } from '../../../../src/model/formats/questions/questionFile.ts';
+import {
+  readQuestionLink,
+  writeQuestionLink,
+} from '../../../../src/model/formats/questions/questionLink.ts';
 import { readSettings } from '../../../../src/model/formats/settings/readSettings.ts';
 import {
   TOPICS,

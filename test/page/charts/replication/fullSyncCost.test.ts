@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SECOND_US as S } from '../../../../src/model/base/timeUnits.ts';
 import { fullSyncCost } from '../../../../src/page/charts/replication/fullSyncCost.ts';
-import type { ClientSecond } from '../../../../src/model/protocol/messages.ts';
+import type { ClientSecond } from '../../../../src/model/protocol/ClientsSummary.ts';
 
 /**
  * A full sync that is requested and forked at 10 s, received at 12 s, and loaded and online at 13

@@ -16,6 +16,7 @@ export interface FactorFinding {
   readonly effect: FactorEffect;
   /** The runs at each value, which the effect's indices refer to. */
   readonly distributions: readonly Distribution[];
+  readonly means: readonly number[];
   /** The value of the other factor at which the effect was found, or null if it holds for all. */
   readonly where: { readonly setting: string; readonly level: Level } | null;
 }
@@ -43,6 +44,7 @@ const KINDS: readonly FactorEffect['kind'][] = [
  * none while a point has no run, invalid runs or an unknown metric, or if no run has recovered.
  */
 export function findEffects({ series, factors, metric }: Sweep): readonly FactorFinding[] {
+  if (factors[0].setting === '') return [];
   const rows = series.map(({ points }) => points);
   const isKnown = ({ isValid, values }: SweepPoint): boolean =>
     isValid && values.length > 0 && !values.some(Number.isNaN);
@@ -108,7 +110,8 @@ function joinEffects(
   if (effect === undefined) return [];
   const at = effects.indexOf(effect);
   const distributions = groups[at]?.map(({ distribution }) => distribution) ?? [];
-  const finding = { factor, effect, distributions, where: null };
+  const means = groups[at]?.map(({ values }) => meanOf(values)) ?? [];
+  const finding = { factor, effect, distributions, means, where: null };
   const level = other?.levels[at];
   if (other === undefined || level === undefined || rankOf(effect) >= KINDS.indexOf('moreSeeds'))
     return [finding];
@@ -122,9 +125,9 @@ function joinEffects(
   if (otherEffects.length === 0 || !isShared || !effects.every((one) => areEqual([one, effect])))
     return [{ ...finding, where: { setting: other.setting, level } }];
   const pooled = factor.levels.map((_, place) =>
-    distributionOf(groups.flatMap((points) => points[place]?.values ?? [])),
+    groups.flatMap((points) => points[place]?.values ?? []),
   );
-  return [{ ...finding, distributions: pooled }];
+  return [{ ...finding, distributions: pooled.map(distributionOf), means: pooled.map(meanOf) }];
 }
 
 function rankOf({ kind }: FactorEffect): number {

@@ -5,6 +5,7 @@ import { factorsOf, withFactors } from '../../../../model/formats/questions/fact
 import type { Case, Factor, Question } from '../../../../model/formats/questions/Question.ts';
 import { amountOf } from '../../../../model/formats/settings/amountOf.ts';
 import {
+  FAILURE_INTERVAL,
   FAULT_LENGTH,
   REPLICATION_DELAY,
 } from '../../../../model/formats/settings/readExperimentSettings.ts';
@@ -16,7 +17,9 @@ import { settingOf } from '../../compare/differences.ts';
 import { deployedBy, timeoutOf } from '../builtInQuestions.ts';
 import { listSettings } from '../choiceOptions.ts';
 import { firstShardOf } from '../defaultCases.ts';
+import { withFittingWorkload } from './fitWorkload.ts';
 import { hasRepair } from '../faultLength.ts';
+import { recurringOf, withUsualDuration } from '../timedCases.ts';
 import { detectionMsOf, readChoices } from '../planRuns.ts';
 
 const TIMEOUTS_MS = [1_000, 2_000, 5_000, 10_000];
@@ -49,6 +52,7 @@ function listOwnValues(
   const mode = modeOf(setup);
   const timeoutMs = detectionMsOf(setup);
   const { traffic, application, replay } = setup.workload;
+  const isRecurring = cases.length > 0 && cases.every(({ faults }) => recurringOf(faults, setup));
   const canRepair = cases.every(({ faults }) => {
     const read = reading(() => readFaults(faults, setup));
     return read.ok && hasRepair(read.value);
@@ -60,6 +64,10 @@ function listOwnValues(
     ...(mode === 'cluster' && { masters: traffic ? [3, 4, 6] : [3, 12] }),
     ...(canRepair && {
       [FAULT_LENGTH]: FAULT_LENGTHS.map((times) => (times * (timeoutMs || 10_000)) / 1_000),
+    }),
+    ...(isRecurring && {
+      [FAILURE_INTERVAL]: ['1 h', '6 h', '24 h'],
+      [FAULT_LENGTH]: ['1 min', '10 min', '1 h'],
     }),
     ...(firstShardOf(setup).replica !== undefined && { [REPLICATION_DELAY]: [0, 100, 500, 1_000] }),
     latency: [10, 50, 100],
@@ -103,21 +111,30 @@ export function withFactorAt(question: Question, place: number, factor: Factor |
 }
 
 /**
- * Replaces the first case, but keeps its measure. If the new case has no repair, another factor takes the
- * place of the fault's length.
+ * Replaces the first case, but keeps its measure, unless random failures begin or end. Another factor
+ * takes the place of a time that the new case does not have.
  */
 export function withFirstCase(question: Question, first: Case): Question {
-  const measured = question.cases[0]?.metrics ?? [];
-  const metrics = measured.length > 0 ? measured : first.metrics;
-  const edited = { ...question, cases: question.cases.toSpliced(0, 1, { ...first, metrics }) };
-  const factors = factorsOf(edited);
-  const place = factors.findIndex(({ setting }) => setting === FAULT_LENGTH);
+  const setup = deployedBy(question);
+  const [previous] = question.cases;
+  const [wasRecurring, isRecurring] = [previous, first].map(
+    (one) => recurringOf(one?.faults ?? [], setup) !== null,
+  );
+  const keepsMeasure = wasRecurring === isRecurring || first.metrics.length === 0;
+  const metrics = keepsMeasure && previous?.metrics.length ? previous.metrics : first.metrics;
+  const cases = question.cases.toSpliced(0, 1, { ...first, metrics });
+  const timed = withUsualDuration({ ...question, cases }, setup);
+  const edited = metrics === previous?.metrics ? timed : withFittingWorkload(timed);
   const offered = listOfferedFactors(edited).map(({ setting }) => setting);
-  if (place < 0 || offered.includes(FAULT_LENGTH)) return edited;
-  const others = withFactorAt(edited, place, null);
-  return factors.length > 1
-    ? others
-    : withOfferedFactor({ ...others, choices: [''] }, 0, offered[0] ?? '');
+  const factors = factorsOf(edited);
+  const kept = factors.filter(
+    ({ setting }) =>
+      ![FAULT_LENGTH, FAILURE_INTERVAL].includes(setting) ||
+      (offered.includes(setting) && wasRecurring === isRecurring),
+  );
+  if (kept.length === factors.length) return edited;
+  if (kept.length > 0) return withFactors(edited, kept);
+  return withOfferedFactor(withFactors({ ...edited, choices: [''] }, []), 0, offered[0] ?? '');
 }
 
 /** Turns choices that are all values of one setting into a factor, and leaves other choices as they are. */

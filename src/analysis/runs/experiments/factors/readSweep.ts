@@ -1,4 +1,4 @@
-/** Arranges an experiment's finished runs by its factors, for the plot and for the findings. */
+/** Arranges an experiment's finished runs by its factors or choices, for the plot and for the findings. */
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import { factorsOf } from '../../../../model/formats/questions/factors.ts';
 import {
@@ -23,6 +23,7 @@ export interface Level {
 }
 
 export interface SweepFactor {
+  /** Empty if the experiment has no factors. Each level is then the text of one choice. */
   readonly setting: string;
   readonly isNumeric: boolean;
   /** Numeric values are in ascending order, and other values in the order of the question. */
@@ -59,17 +60,18 @@ export interface Sweep {
   readonly series: readonly SweepSeries[];
 }
 
-/** @returns null if the question has no factors */
-export function readSweep(many: ManyRuns, inCase: number, metric: MetricName): Sweep | null {
-  const [across, within] = factorsOf(many.question);
-  if (across === undefined) return null;
+export function readSweep(many: ManyRuns, inCase: number, metric: MetricName): Sweep {
+  const [across = { setting: '', values: many.question.choices }, within] = factorsOf(
+    many.question,
+  );
   const first = orderLevels(across);
   const second = within && orderLevels(within);
   const { invalid } = checkRequirements(many);
   const series = (second?.levels ?? [null]).map((level) => {
     const row = level === null ? 0 : (within?.values.indexOf(level.value) ?? 0);
-    const points = first.levels.map(({ value, amount }): SweepPoint => {
-      const choice = row * across.values.length + across.values.indexOf(value);
+    const points = first.levels.map(({ value, amount }, at): SweepPoint => {
+      const choice =
+        row * across.values.length + (first.isNumeric ? across.values.indexOf(value) : at);
       const isValid = !invalid.includes(choice);
       const settings = many.question.choices[choice] ?? '';
       return {

@@ -13,12 +13,12 @@ import type { NodeLane, TimelineModel } from '../../../charts/timeline/TimelineM
 import { formatList } from '../../../../text/i18n/translate.ts';
 import type { T } from '../../shared/language/useT.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
-import type { ClientSecond } from '../../../../model/protocol/messages.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../../../model/protocol/Trace.ts';
 import { reachabilityUnder } from '../../../../model/protocol/network/TracedNetwork.ts';
 import type { TraceList } from '../../../store/trace.ts';
 import type { Brief } from '../../shared/labels/serviceWords.ts';
+import type { ClientSecond } from '../../../../model/protocol/ClientsSummary.ts';
 
 /** The looks of the bars that are neither the state of a node nor the service of a shard. */
 export type BarLook =

@@ -8,7 +8,11 @@ import {
   NAME_CHARS_MAX,
   type Case,
 } from '../../../../model/formats/questions/Question.ts';
-import { defaultCase, defaultCases } from '../../../../analysis/runs/experiments/defaultCases.ts';
+import {
+  anyNodeCases,
+  defaultCase,
+  defaultCases,
+} from '../../../../analysis/runs/experiments/defaultCases.ts';
 import { caseOfRun, deployedBy } from '../../../../analysis/runs/experiments/builtInQuestions.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
@@ -32,6 +36,8 @@ const EXAMPLES = [
   '5 DISK 7001 FULL',
   '9 A/1> CLUSTER FAILOVER',
   '30 heal',
+  '0 kill any node',
+  'fail machines every 6 h for 10 min',
 ];
 const SEARCHES = [0, 1, 2, 3] as const;
 
@@ -125,7 +131,7 @@ function CommonItems({
   readonly onAdd: (one: Case) => void;
 }) {
   const t = useT();
-  return defaultCases(deployed).map((one) => (
+  return [...defaultCases(deployed), ...anyNodeCases(deployed)].map((one) => (
     <DropItem key={one.faults.join()} onSelect={() => onAdd(one)}>
       {describeCase(t, one, question, deployed)}
     </DropItem>

@@ -1,7 +1,7 @@
 import { useT } from '../../shared/language/useT.ts';
 import { CHOICES_MAX, LINE_CHARS_MAX } from '../../../../model/formats/questions/Question.ts';
 import { factorsOf, withFactors } from '../../../../model/formats/questions/factors.ts';
-import { inkOfSeries } from '../../../../text/plot/inks.ts';
+
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { Remove, type FieldsProps } from './fields.tsx';
 import { useWorkspace } from '../../../store/session/context.ts';
@@ -20,6 +20,7 @@ const EXAMPLES = [
   'failover-timeout 10000',
   'sites 2; site-latency 10; S3 in site 3',
   'latency 10; replication-delay 200; fault-length 5',
+  'duration 10 min; failure-interval 6 h',
   'WAIT 1 500',
   'library ioredis; client-timeout 2000',
   'clients 20; rate 1000; reads 80',
@@ -87,7 +88,6 @@ function ChoiceLines({ question }: FieldsProps) {
         const name = t('runs.choice', { number: index + 1 });
         return (
           <div key={index} className={styles.line}>
-            <i className={styles.swatch} style={{ color: colourOf(index) }} />
             <textarea
               {...AS_CODE}
               className={styles.code}
@@ -114,11 +114,4 @@ function ChoiceLines({ question }: FieldsProps) {
       )}
     </>
   );
-}
-
-/**
- * Returns the colour of a compared configuration, which is the same in the form and in the results.
- */
-export function colourOf(choice: number): string {
-  return `var(--${inkOfSeries(choice)})`;
 }

@@ -17,12 +17,11 @@ import { SEARCH_SEEDS } from '../../../../analysis/runs/experiments/WorstSearch.
 import {
   chooseSeeds,
   chooseTopic,
-  playQuestion,
   showDetails,
-  stopPlaying,
   takeDeployment,
-  useManyRuns,
 } from '../../../store/manyRuns/manyRuns.ts';
+import { playQuestion, stopPlaying } from '../../../store/manyRuns/playQuestion.ts';
+import { useManyRuns } from '../../../store/manyRuns/manyRunsStore.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useMedia } from '../../../ui/useMedia.ts';
 import { CaseFields, SearchFields } from './CaseFields.tsx';
@@ -36,6 +35,7 @@ import { describeProgress } from '../../../../text/sentences/manyRuns/describePr
 import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
 import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
+import { openGallery } from '../../../store/places.ts';
 
 /** The form that defines an experiment. On a phone, it is collapsed above the results. */
 export function QuestionForm({ question }: FieldsProps) {
@@ -47,6 +47,9 @@ export function QuestionForm({ question }: FieldsProps) {
   return (
     <section className={styles.left} aria-label={t('runs.question')} data-detailed={isDetailed}>
       <div className={styles.fields}>
+        <button type="button" className={styles.further} data-back onClick={openGallery}>
+          {t('runs.allExperiments')}
+        </button>
         {isNarrow && (
           <Button aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
             {t('runs.edit')}
@@ -175,7 +178,7 @@ function SeedFields({ question }: FieldsProps) {
 function RunButton({ question }: FieldsProps) {
   const workspace = useWorkspace();
   const t = useT();
-  const { experiment, isPlaying, elapsedMs, error, isDetailed } = useManyRuns((state) => state);
+  const { experiment, isPlaying, msPerRun, error, isDetailed } = useManyRuns((state) => state);
   const refusal = useMemo(() => refusalOf(question), [question]);
   const runs = runCount(question);
   const isAsked = experiment?.many.question === question;
@@ -217,11 +220,11 @@ function RunButton({ question }: FieldsProps) {
         <progress
           aria-label={t('runs.progress')}
           max={all || 1}
-          {...(done < all && { value: done })}
+          {...(done < all && { value: experiment?.many.progress })}
         />
       )}
       {experiment !== null && done < all && isDetailed && (
-        <p className={styles.quiet}>{describeProgress(t, experiment.many, all, elapsedMs)}</p>
+        <p className={styles.quiet}>{describeProgress(t, experiment.many, all, msPerRun)}</p>
       )}
     </div>
   );

@@ -12,8 +12,12 @@ import { describeCase } from '../../../../text/sentences/manyRuns/describeQuesti
 import { useWorkspace } from '../../../store/session/context.ts';
 import { metricTitle } from '../../../../text/sentences/metrics/metricTexts.ts';
 
-/** A requirement is an upper limit, so the form offers the complements of these metrics. */
-const HIGHER_IS_BETTER: ReadonlySet<MetricName> = new Set(['servedPerSecond', 'hitRatePercent']);
+/** The usual lower limits of the metrics for which a higher value is better. */
+const LOWER_LIMITS: Partial<Record<MetricName, number>> = {
+  availabilityPercent: 99.9,
+  hitRatePercent: 90,
+  servedPerSecond: 1_000,
+};
 
 const DEFAULT_REQUIREMENT: Requirement = {
   metric: 'longestOutageS',
@@ -67,6 +71,14 @@ interface RequirementFieldProps {
   readonly onChange: (demand: Requirement | null) => void;
 }
 
+function withMetric(
+  { atMost = 0, percent, case: inCase }: Requirement,
+  metric: MetricName,
+): Requirement {
+  const atLeast = LOWER_LIMITS[metric];
+  return { metric, ...(atLeast === undefined ? { atMost } : { atLeast }), percent, case: inCase };
+}
+
 function RequirementField({ name, demand, caseNames, onChange }: RequirementFieldProps) {
   const t = useT();
   const change = (part: Partial<Requirement>): void => onChange({ ...demand, ...part });
@@ -76,28 +88,30 @@ function RequirementField({ name, demand, caseNames, onChange }: RequirementFiel
         <select
           aria-label={t('runs.metric')}
           value={demand.metric}
-          onChange={({ target }) => change({ metric: target.value as MetricName })}
+          onChange={({ target }) => onChange(withMetric(demand, target.value as MetricName))}
         >
-          {METRIC_NAMES.filter((one) => one === demand.metric || !HIGHER_IS_BETTER.has(one)).map(
-            (metric) => (
-              <option key={metric} value={metric}>
-                {metricTitle(t, metric)}
-              </option>
-            ),
-          )}
+          {[...new Set([...METRIC_NAMES, demand.metric])].map((metric) => (
+            <option key={metric} value={metric}>
+              {metricTitle(t, metric)}
+            </option>
+          ))}
         </select>
         <Remove name={name} onClick={() => onChange(null)} />
       </div>
       <div className={styles.line}>
-        {demand.atMost !== undefined && (
-          <NumberInput
-            label={t('runs.atMost')}
-            value={demand.atMost}
-            min={0}
-            max={1e9}
-            decimals={3}
-            onChange={(atMost) => change({ atMost })}
-          />
+        {(['atLeast', 'atMost'] as const).map(
+          (limit) =>
+            demand[limit] !== undefined && (
+              <NumberInput
+                key={limit}
+                label={t(`runs.${limit}`)}
+                value={demand[limit]}
+                min={0}
+                max={1e9}
+                decimals={4}
+                onChange={(value) => change({ [limit]: value })}
+              />
+            ),
         )}
         <NumberInput
           label={t('runs.percent')}

@@ -6,15 +6,16 @@ import { plotAsSvg } from '../../../../text/plot/plotAsSvg.ts';
 import type { Ink } from '../../../../text/plot/inks.ts';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
 import { palette, type ColourName } from '../../../ui/palette.ts';
-import { factorsOf } from '../../../../model/formats/questions/factors.ts';
 import type { Question } from '../../../../model/formats/questions/Question.ts';
 import { experimentRows } from '../../../../analysis/runs/experiments/runRows.ts';
-import { leaveDialog, setDialogLink, useLayout } from '../../../store/layout.ts';
+import { isGalleryOpen, leaveDialog, setDialogLink, useLayout } from '../../../store/layout.ts';
 import { keepPoolWarm } from '../../../store/manyRuns/experimentPool.ts';
-import { prepareQuestion, useManyRuns } from '../../../store/manyRuns/manyRuns.ts';
+import { prepareQuestion } from '../../../store/manyRuns/manyRuns.ts';
+import { useManyRuns } from '../../../store/manyRuns/manyRunsStore.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { WholePage } from '../../shared/controls/WholePage.tsx';
 import { SaveItems } from '../../shared/chart/SaveChart.tsx';
+import { Gallery } from './Gallery.tsx';
 import { Answer } from './Answer.tsx';
 import { QuestionForm } from './QuestionForm.tsx';
 import styles from './Runs.module.css';
@@ -28,35 +29,53 @@ import { copyLink } from '../../../store/clipboard.ts';
 import { useHasTopBar } from '../../shared/runData/useHasTopBar.ts';
 import { usePausedRun } from '../../shared/runData/usePausedRun.ts';
 import { useWorkspace } from '../../../store/session/context.ts';
+import { noteExperimentView } from '../../../store/places.ts';
 
 /** Browsers limit how often the address can change, so it is not updated while the user types. */
 const QUIET_MS = 400;
 
-/** The "Many runs" page: the experiment's definition on the left and its results on the right. */
+/** The "Many runs" page: the gallery, or one experiment's definition on the left and its results on the right. */
 export function RunsPage() {
   const workspace = useWorkspace();
+  const isGallery = useLayout(isGalleryOpen);
   const isOpen = useLayout((layout) => layout.dialog === 'runs');
   const question = useManyRuns((state) => state.question);
   useLayoutEffect(() => {
-    if (isOpen) void prepareQuestion(workspace);
-  }, [workspace, isOpen]);
-  return isOpen && question !== null ? <OpenPage question={question} /> : null;
+    if (isOpen) noteExperimentView(isGallery);
+    if (isOpen && !isGallery) void prepareQuestion(workspace);
+  }, [workspace, isOpen, isGallery]);
+  if (!isOpen || (question === null && !isGallery)) return null;
+  return <OpenPage question={isGallery ? null : question} />;
 }
 
-function OpenPage({ question }: { readonly question: Question }) {
+/** @param question null for the gallery */
+function OpenPage({ question }: { readonly question: Question | null }) {
   const workspace = useWorkspace();
   const t = useT();
-  const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
   const hasTopBar = useHasTopBar();
   usePausedRun();
-  useAddress(question, experiment?.many.question === question);
   useEffect(() => keepPoolWarm(workspace), [workspace]);
+  const bar = question && <Bar question={question} answer={answer} />;
+  return (
+    <WholePage title={t('runs.title')} onClose={leaveDialog} bar={bar} isBelowTopBar={hasTopBar}>
+      {question ? <OpenQuestion question={question} answer={answer} /> : <Gallery />}
+    </WholePage>
+  );
+}
+
+interface PartProps {
+  readonly question: Question;
+  readonly answer: RefObject<HTMLDivElement | null>;
+}
+
+function Bar({ question, answer }: PartProps) {
+  const t = useT();
   const copying = useExport(QUESTION_RULE, t('runs.copyLink'), (shared) =>
     copyLink(linkOfQuestion(shared), t('runs.linkTooLong')),
   );
   const saving = useExport(QUESTION_RULE, t('runs.saveFile'), saveQuestionFile);
-  const bar = (
+  return (
     <>
       <span className={styles.deployment}>{describeDeployment(t, question)}</span>
       <Button data-shares-page onClick={() => copying.start(question)}>
@@ -67,17 +86,21 @@ function OpenPage({ question }: { readonly question: Question }) {
       {saving.dialog}
     </>
   );
+}
+
+function OpenQuestion({ question, answer }: PartProps) {
+  const t = useT();
+  const experiment = useManyRuns((state) => state.experiment);
+  useAddress(question, experiment?.many.question === question);
   return (
-    <WholePage title={t('runs.title')} onClose={leaveDialog} bar={bar} isBelowTopBar={hasTopBar}>
-      <div className={styles.both}>
-        <QuestionForm question={question} />
-        <section className={styles.right} aria-label={t('runs.answer')}>
-          <div ref={answer}>
-            {experiment === null ? <Introduction /> : <Answer experiment={experiment} />}
-          </div>
-        </section>
-      </div>
-    </WholePage>
+    <div className={styles.both}>
+      <QuestionForm question={question} />
+      <section className={styles.right} aria-label={t('runs.answer')}>
+        <div ref={answer}>
+          {experiment === null ? <Introduction /> : <Answer experiment={experiment} />}
+        </div>
+      </section>
+    </div>
   );
 }
 
@@ -101,9 +124,7 @@ function Introduction() {
   );
 }
 
-interface ExportMenuProps {
-  readonly question: Question;
-  readonly answer: RefObject<HTMLElement | null>;
+interface ExportMenuProps extends PartProps {
   readonly onSave: (question: Question) => void;
 }
 
@@ -113,7 +134,7 @@ function ExportMenu({ question, answer, onSave }: ExportMenuProps) {
   const experiment = useManyRuns((state) => state.experiment);
   const isPlaying = useManyRuns((state) => state.isPlaying);
   const asked = experiment?.many.question ?? question;
-  const hasPlot = factorsOf(asked).length > 0 && asked.cases.length > 0;
+  const hasPlot = asked.cases.length > 0;
   return (
     <DropMenu look="plain" trigger={t('runs.export')} hasChevron>
       {experiment && (

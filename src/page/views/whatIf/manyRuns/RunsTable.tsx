@@ -15,6 +15,7 @@ import answerStyles from './Answer.module.css';
 import { describeRun } from './describeRun.ts';
 import { MetricTable } from './MetricTable.tsx';
 import { useWorkspace } from '../../../store/session/context.ts';
+import { describeUnwritten } from '../../../../text/sentences/manyRuns/describeBasis.ts';
 import styles from './Runs.module.css';
 
 interface RunsTableProps {
@@ -41,6 +42,7 @@ export function RunsTable({ many, sweep }: RunsTableProps) {
         width={1_000}
       >
         <MetricTable many={many} />
+        <p className={answerStyles.legend}>{describeUnwritten(t, many)}</p>
         <Rows sweep={sweep} />
       </Modal>
     </>

@@ -9,7 +9,8 @@ import {
   type LossDistributions,
   type WorstSearch,
 } from '../../../../analysis/runs/experiments/WorstSearch.ts';
-import { editQuestion, openWholeRun, playQuestion } from '../../../store/manyRuns/manyRuns.ts';
+import { editQuestion, openWholeRun } from '../../../store/manyRuns/manyRuns.ts';
+import { playQuestion } from '../../../store/manyRuns/playQuestion.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import styles from './Answer.module.css';

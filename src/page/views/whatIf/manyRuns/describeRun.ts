@@ -14,7 +14,7 @@ import {
   formatWithUnit,
 } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import type { ManyRuns } from '../../../../analysis/runs/experiments/ManyRuns.ts';
-import type { DotAddress } from '../../../store/manyRuns/manyRuns.ts';
+import type { DotAddress } from '../../../store/manyRuns/manyRunsStore.ts';
 
 export function describeRun(t: T, metrics: RunMetrics): string {
   const { isFailing, outageUs, endUs, lost, atRisk, failedOrBlocked: unwritten } = metrics;
