@@ -1,11 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { expect, type Page } from '@playwright/test';
-import { TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
-import { toByteArray } from '../../src/model/base/utf8.ts';
+import { expect } from '@playwright/test';
 import { tarOf } from '../support/tarOf.ts';
 import { writeClusterNodes } from '../../tools/measure/measurePaste.ts';
 import { test } from './fixtures.ts';
+import { writeLegacyZip } from './legacyZip.ts';
 import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
@@ -13,22 +12,6 @@ const COMPOSE = 'services:\n  cache:\n    image: bitnami/redis:7.2\n    env_file
 const PLAIN_COMPOSE = 'services:\n  cache:\n    image: redis:7\n';
 
 test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
-
-/** Only a drag that the browser itself starts can carry a folder. */
-async function dropPath(page: Page, path: string, at = { x: 300, y: 300 }): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  const data = { items: [], files: [path], dragOperationsMask: 1 };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', { type, ...at, data });
-}
-
-/** Writes each character of a name as one byte, and does not state an encoding, as Windows does. */
-async function writeZip(path: string, files: Readonly<Record<string, string>>): Promise<void> {
-  const options = { level: 0, useUnicodeFileNames: false, encodeText: toByteArray };
-  const writer = new ZipWriter(new Uint8ArrayWriter(), options);
-  for (const [name, text] of Object.entries(files)) await writer.add(name, new TextReader(text));
-  writeFileSync(path, await writer.close());
-}
 
 test('a dropped project goes where git clone would put it, and follows Undo, a reload and Test', async ({
   page,
@@ -50,10 +33,10 @@ test('a dropped project goes where git clone would put it, and follows Undo, a r
 
   await ui.enter(terminal, 'git clone https://example.org/ann/demo.git');
   await expect(terminal.locator('[data-hint=cloneProject]')).toBeVisible();
-  await dropPath(page, folder);
+  await ui.dropPath(page, folder);
   await expect(added).toContainText(t('hints.projectSkipped_tooling', { names: 'node_modules/' }));
 
-  await dropPath(page, archive);
+  await ui.dropPath(page, archive);
   await expect(added.last()).toContainText('/home/lab/other');
   await page.getByRole('button', { name: t('undo.addProject', { name: 'other' }) }).click();
   await expect(added).toHaveCount(1);
@@ -79,12 +62,12 @@ test('a folder with too many files is refused, unless they are source code', asy
     for (let at = 0; at <= 500; at++) writeFileSync(`${folder}/${at}.${suffix}`, 'a');
   }
 
-  await dropPath(page, info.outputPath('conf'));
+  await ui.dropPath(page, info.outputPath('conf'));
   await expect(
     page.getByText(t('notices.fileProject_tooLarge', { files: 500, mb: 2 })).first(),
   ).toBeVisible();
 
-  await dropPath(page, info.outputPath('java'));
+  await ui.dropPath(page, info.outputPath('java'));
   await expect(terminal).toContainText(
     t('hints.projectAdded', { path: '/home/lab/java', files: 1 }),
   );
@@ -99,12 +82,12 @@ test('outside a lab, an archive opens in Test despite its Makefile and its sourc
     'shop/Makefile': 'all:\n\techo hi\n',
   };
   const archive = info.outputPath('download.zip');
-  await writeZip(archive, { ...files, ...Object.fromEntries(sources) });
+  await writeLegacyZip(archive, { ...files, ...Object.fromEntries(sources) });
   await page.goto('./');
   await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(0);
 
   // The picture of a playing run can replace the element under the pointer before the drop arrives.
-  await dropPath(page, archive, { x: 60, y: 20 });
+  await ui.dropPath(page, archive, { x: 60, y: 20 });
 
   await expect(ui.buttonOf(page, /^shop · /)).toBeVisible();
 });
@@ -116,20 +99,20 @@ test.describe('in a Russian browser', () => {
     page,
   }, info) => {
     const archive = info.outputPath('download.zip');
-    await writeZip(archive, { '\xC5\xE4\xD6\xC3/compose.yaml': PLAIN_COMPOSE });
+    await writeLegacyZip(archive, { '\xC5\xE4\xD6\xC3/compose.yaml': PLAIN_COMPOSE });
     await page.goto('./#test');
     const testPage = ui.dialogOf(page);
     await expect(testPage).toBeVisible();
-    const dialog = page.getByRole('dialog', { name: t('archive.title') });
+    const dialog = ui.encodingDialogOf(page);
     const encoding = dialog.getByRole('combobox');
 
-    await dropPath(page, archive);
+    await ui.dropPath(page, archive);
     await expect(encoding).toHaveValue('ibm866');
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
     await expect(testPage).toBeVisible();
 
-    await dropPath(page, archive);
+    await ui.dropPath(page, archive);
     await encoding.selectOption({ label: t('archive.gbk') });
     await expect(dialog.getByRole('status')).toHaveText('配置');
     await ui.press(page, t('archive.open'));

@@ -3,7 +3,7 @@
  * Views share a page load where they can, to keep the gate short. The lessons, the challenges and the
  * site have their own files in the gate.
  */
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
 import { writeQuestionLink } from '../../src/model/formats/questions/questionLink.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
@@ -11,6 +11,7 @@ import { SLOTS } from '../../src/content/lessons/cluster/slots.ts';
 import { LEARN_START } from '../published/publishedSite.ts';
 import { test, WITH_CONSOLE } from './fixtures.ts';
 import { handInChallenge, openAssignment, pasteResult } from './homeworkOpeners.ts';
+import { writeLegacyZip } from './legacyZip.ts';
 import { like, t } from './strings.ts';
 import { listViews, pausedRun, testedViews, testViews } from './testViews.ts';
 import * as ui from './ui.ts';
@@ -383,6 +384,15 @@ testViews(
     ],
   ],
 );
+
+const dropLegacyZip: ui.Opener = async (page) => {
+  const archive = test.info().outputPath('old.zip');
+  await writeLegacyZip(archive, { '\xC5\xE4/compose.yaml': 'services: {}\n' });
+  await ui.dropPath(page, archive);
+  return ui.encodingDialogOf(page);
+};
+const openTest = (page: Page) => page.goto('./#test').then(() => ui.dialogOf(page).waitFor());
+testViews('an archive needs an encoding', openTest, [['EncodingDialog', dropLegacyZip, /old.zip/]]);
 
 test('this file checks every panel, inspector tab, dialog and full page', () => {
   expect([...testedViews].toSorted()).toEqual([...listViews(), 'headline button'].toSorted());

@@ -1,6 +1,10 @@
 /** Drops, pastes and downloads files. */
 import { readFileSync } from 'node:fs';
 import type { Download, Page } from '@playwright/test';
+import { t } from '../strings.ts';
+import { byRole } from './controls.ts';
+
+export const encodingDialogOf = byRole('dialog', t('archive.title'));
 
 /** Simulates dragging and dropping a text or binary file onto the page. */
 export async function dropFile(
@@ -43,4 +47,12 @@ export async function downloadOf(page: Page, start: () => Promise<void>): Promis
 
 export async function downloadedText(page: Page, start: () => Promise<void>): Promise<string> {
   return readFileSync(await (await downloadOf(page, start)).path(), 'utf8');
+}
+
+/** Only a drag that the browser itself starts can carry a folder. */
+export async function dropPath(page: Page, path: string, at = { x: 300, y: 300 }): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [path], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, ...at, data });
 }
