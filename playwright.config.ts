@@ -24,9 +24,9 @@ export default defineConfig({
   ],
   // The additional worker uses the CPU while the others wait for a run to play.
   workers: availableParallelism() + 1,
-  // The timeouts are generous because a loaded two-core machine simulates and renders slowly.
-  timeout: 180_000,
-  expect: { timeout: 60_000 },
+  // The timeouts only end a test that hangs. On two busy cores, a test takes up to six times as long as alone.
+  timeout: 480_000,
+  expect: { timeout: 180_000 },
   retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   reporter: 'list',

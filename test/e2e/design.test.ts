@@ -28,7 +28,7 @@ async function expectLegible(page: Page): Promise<void> {
       const measured = await measurePage(page);
       return [...textFaultsIn(measured), ...smallTextIn(measured, TYPE_MIN_PX[kind])];
     };
-    await expect.poll(faults, { message: name, timeout: 10_000 }).toEqual([]);
+    await expect.poll(faults, { message: name }).toEqual([]);
     if (kind === 'presenting') await page.keyboard.press('z');
   }
   if (before !== null) await page.setViewportSize(before);

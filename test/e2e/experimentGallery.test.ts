@@ -61,9 +61,7 @@ test('five actions plot gossip against the cluster size, and a metric sets up it
   await menuOf(page, t('runs.vary')).selectOption('masters');
   await menuOf(page, t('runs.measure')).selectOption('busBytesPerSecond');
 
-  await expect(ui.verdictOf(page)).toContainText(/bus bytes .* grows with the number of masters/, {
-    timeout: 60_000,
-  });
+  await expect(ui.verdictOf(page)).toContainText(/bus bytes .* grows with the number of masters/);
   await menuOf(page, t('runs.measure')).selectOption('staleReadPercent');
   const needs = ui.manyRunsOf(page).getByText(like('runs.addedNeeds'));
   await expect(needs).toContainText('Reads from replicas');

@@ -67,7 +67,7 @@ test('a lesson plays to its end, keeps its texts, and names what the file lacks'
   );
   await expect(reader.locator('#licenses')).toContainText('react-dom');
   await expect
-    .poll(() => reader.evaluate(ui.advanceLesson), { intervals: [100], timeout: 90_000 })
+    .poll(() => reader.evaluate(ui.advanceLesson), { intervals: [100] })
     .toBe(`end: ${ui.TWO_SITES_END}`);
 
   await ui.openSearch(reader);

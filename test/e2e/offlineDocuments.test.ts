@@ -34,7 +34,7 @@ async function expectMissing(page: Page, host: OfflineHost, missing: string[]): 
     }, id);
     return Object.keys(documents).filter((path) => !cached.includes(path));
   };
-  await expect.poll(listMissing, { intervals: [500], timeout: 90_000 }).toEqual(missing);
+  await expect.poll(listMissing, { intervals: [500] }).toEqual(missing);
 }
 
 /** Opens a page without figures, and returns the files that the host was asked for since. */

@@ -36,7 +36,7 @@ const started: ChildProcess[] = [];
 let archiveBytes = Infinity;
 
 /** The examples wait for failovers in real time, so they take more than a minute on a slow machine. */
-const PROGRAM_MS = 240_000;
+const PROGRAM_MS = 480_000;
 test.describe.configure({ timeout: PROGRAM_MS + 10_000 });
 
 /** On Windows `npm` is a batch file, which cannot be started without a shell. */

@@ -141,7 +141,7 @@ test('a pasted cluster that is too large for a table opens and plays', async ({ 
 
   await expect(ui.dialogOf(page)).toBeHidden();
   await expect(page.getByText(t('test.backToTest', { count: 0 }))).toBeVisible();
-  await expect.poll(() => ui.clockOf(page), { timeout: 60_000 }).toBeGreaterThan(6);
+  await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(6);
 });
 
 test("a hint's fix is confirmed, and the failed line can then run again", async ({ page }) => {

@@ -82,9 +82,7 @@ class LayoutCheck {
 
   async #open(link: string, atUs: number): Promise<void> {
     await this.#page.goto(`./#${link}`);
-    await expect
-      .poll(() => ui.clockOf(this.#page), { timeout: 120_000, intervals: [20] })
-      .toBeCloseTo(atUs / 1e6, 3);
+    await expect.poll(() => ui.clockOf(this.#page), { intervals: [20] }).toBeCloseTo(atUs / 1e6, 3);
     await measurePage(this.#page, CONFIRMING_FRAMES);
   }
 

@@ -73,7 +73,6 @@ async function checkTabs(page: Page, views: PageViews, axeScreens: readonly Scre
 /** Chinese is checked in the dark theme. */
 export function testTabLayouts(state: string, language: string, axeScreens: readonly Screen[]) {
   test(`every tab is legible and accessible for ${state}, in ${language}`, async ({ page }) => {
-    test.setTimeout(400_000);
     const [settings, ...faults] = TAB_STATES[state]!;
     const { setup, inputs } = runOf(faults, settings);
     const views = new PageViews(page);
