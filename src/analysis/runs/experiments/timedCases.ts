@@ -15,7 +15,7 @@ import { withGiven } from './withGiven.ts';
 
 export const WITHOUT_FAULT: Case = { name: '', faults: [], metrics: [] };
 const USUAL_TIMES = { everyUs: 6 * HOUR_US, forUs: 10 * MINUTE_US };
-/** A run of a day takes seconds, so an experiment that gets this duration starts with few seeds. */
+/** A run of a day takes about half a minute, so an experiment that gets this duration starts with few seeds. */
 const DAY_SEEDS = 5;
 
 export function recurringCase({ of, everyUs, forUs }: RecurringFailures): Case {

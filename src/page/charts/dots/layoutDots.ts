@@ -7,8 +7,6 @@ export interface DotsFrame {
   readonly heightPx: number;
   /** The value at the right end of the axis. */
   readonly top: number;
-  /** Whether to reserve space to the right of the axis for dots whose value is infinite. */
-  readonly hasBeyond: boolean;
 }
 
 export interface Dot {
@@ -17,7 +15,7 @@ export interface Dot {
 }
 
 const MARGIN_PX = 5;
-const BEYOND_PX = 30;
+
 /** A plot with at most this many dots draws them larger. */
 const FEW = 30;
 
@@ -32,10 +30,8 @@ export function axisTop(values: readonly number[]): number {
   return most === 0 ? 1 : nice(0, most, 5)[1];
 }
 
-export function xOfValue(value: number, { widthPx, top, hasBeyond }: DotsFrame): number {
-  if (!Number.isFinite(value)) return widthPx - MARGIN_PX;
-  const rightPx = widthPx - MARGIN_PX - (hasBeyond ? BEYOND_PX : 0);
-  return scaleLinear([0, top], [MARGIN_PX, rightPx])(value);
+export function xOfValue(value: number, { widthPx, top }: DotsFrame): number {
+  return scaleLinear([0, top], [MARGIN_PX, widthPx - MARGIN_PX])(value);
 }
 
 function dotRadiusPx(count: number): number {
@@ -70,15 +66,4 @@ export function dotsPath(dots: readonly Dot[]): string {
   const starts = new Set(dots.map(({ x, y }) => `M${(x - r).toFixed(1)} ${Math.round(y * 2) / 2}`));
   const circle = `a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
   return [...starts].map((start) => start + circle).join('');
-}
-
-/** @returns the index of the nearest dot, or -1 if there are no dots */
-export function nearestDot(dots: readonly Dot[], x: number, y: number): number {
-  let nearest = -1;
-  let least = Infinity;
-  for (const [at, dot] of dots.entries()) {
-    const distance = (dot.x - x) ** 2 + (dot.y - y) ** 2;
-    if (distance < least) [nearest, least] = [at, distance];
-  }
-  return nearest;
 }

@@ -26,7 +26,8 @@ export function packRuns(many: ManyRuns): StoredRuns {
 
 /** Returns the gallery's experiment with all its runs finished. */
 export async function loadGalleryRuns(name: GalleryName): Promise<ManyRuns> {
-  const file = (await import(`./results/${name}.json`, { with: { type: 'json' } })) as {
+  const { importResults } = await import('./importResults.ts');
+  const file = (await importResults(name)) as {
     readonly default: StoredRuns;
   };
   const { shared, runs } = file.default;

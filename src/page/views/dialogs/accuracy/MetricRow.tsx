@@ -64,7 +64,7 @@ function Plot({ figure }: { readonly figure: ComparedMetric }) {
   const all = [...recorded, ...stalled, ...simulated];
   const from = Math.min(...all) < 0 ? -axisTop(all.map((value) => -value)) : 0;
   const to = axisTop(all);
-  const frame = { widthPx: width, heightPx: LANE_PX, top: to - from, hasBeyond: false };
+  const frame = { widthPx: width, heightPx: LANE_PX, top: to - from };
   const dots = (values: readonly number[]): string =>
     dotsPath(
       layoutDots(

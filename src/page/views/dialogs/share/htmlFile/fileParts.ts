@@ -12,6 +12,7 @@ export const PARTS = {
   site: [
     'ShareDialog Learn TestPage AssignmentPage ClassPage FidelityDialog Palette EditorLayout',
     'openEditor openPractice sharedTests droppedFile importProject testLabFiles checkFiles Program render',
+    'importResults',
   ],
   chinese: ['chinese'],
   lesson: ['LessonLayout'],
