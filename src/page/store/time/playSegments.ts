@@ -3,6 +3,7 @@
  * reduced motion, as still frames.
  */
 import { stillOf, type SlowSegment } from '../../../content/lessons/slowSegments.ts';
+import type { RunState } from '../run.ts';
 import { isMotionReduced } from '../settings.ts';
 import { isReplaying, slowMotionStore } from './slowMotion.ts';
 import type { Workspace } from '../session/session.ts';
@@ -66,26 +67,19 @@ async function showMoving(
   mine: Show,
   beats: readonly SlowSegment[],
 ): Promise<void> {
-  const hasEnded = untilPlayed(workspace, mine);
   const answer = await workspace.ask('transport.glide', { legs: beats, stops: true });
   // If the request was rejected, there is no playback to wait for.
-  if (!answer.ok) mine.wake();
-  await hasEnded;
+  if (!answer.ok) return;
+  // A skip can end the playback before the worker has reported its start, so the state is requested.
+  await workspace.ask('view.publish', null);
+  if (mine.isOver || !isUnderWay(workspace.session.state)) return;
+  const { promise, resolve } = Promise.withResolvers<void>();
+  mine.wake = resolve;
+  await promise.finally(workspace.subscribe((run) => isUnderWay(run) || resolve()));
 }
 
-function untilPlayed(workspace: Workspace, mine: Show): Promise<void> {
-  let hasBegun = false;
-  return new Promise((resolve) => {
-    const stop = workspace.subscribe(({ transport, phase }) => {
-      hasBegun ||= transport.legsLeft > 0 || transport.seeking;
-      const isUnderWay = transport.legsLeft > 0 || transport.playing || transport.seeking;
-      if (phase !== 'running' || (hasBegun && !isUnderWay)) mine.wake();
-    });
-    mine.wake = () => {
-      stop();
-      resolve();
-    };
-  });
+function isUnderWay({ transport, phase }: RunState): boolean {
+  return phase === 'running' && (transport.legsLeft > 0 || transport.playing || transport.seeking);
 }
 
 /** Shows each still frame until the user advances to the next one. */
