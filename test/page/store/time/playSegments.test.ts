@@ -23,6 +23,6 @@ test.each([true, false])(
     await played;
     host.terminate();
 
-    expect(workspace.session.state.transport).toMatchObject({ nowUs: END_US, playing: false });
+    expect(host.host.session?.transport).toMatchObject({ nowUs: END_US, playing: false });
   },
 );
