@@ -1,10 +1,9 @@
 /**
  * Opens each chapter of the guide with an empty cache and the CPU throttled 4×, and measures when its
  * text is painted. It then scrolls through the chapter twice: at once, and after every figure has loaded,
- * while the first figure plays. `layoutShift` is the sum of the browser's layout shift scores.
+ * while each figure plays as it comes into view. `layoutShift` is the sum of the browser's layout shift scores.
  */
 import { CHAPTERS } from '../../src/content/guide/chapters.ts';
-import * as ui from '../../test/e2e/ui.ts';
 import type { Harness } from './Harness.ts';
 
 const THROTTLING = 4;
@@ -22,7 +21,6 @@ export async function measureGuide(harness: Harness): Promise<void> {
       await figure.locator('.action:enabled').waitFor();
     }
     const loading = await page.evaluate(readLoading);
-    await ui.figureActionOf(page).first().click();
     const secondScrollMs = await page.evaluate(scrollThrough, SCROLL_PX_PER_FRAME);
     console.log(JSON.stringify({ chapter, ...loading, firstScrollMs, secondScrollMs }));
     await page.close();

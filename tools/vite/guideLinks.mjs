@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { slug } from 'github-slugger';
 import { ROOT } from '../../bin/run.mjs';
+import { ANSWERS } from '../../src/content/guide/answers/answers.table.ts';
+import { titleOf } from '../build/site/titleOf.ts';
 
 const MODULE = 'virtual:guide-links';
 
@@ -27,7 +29,12 @@ export function guideLinks() {
 export function readGuideLinks(language) {
   const runbooks = readPage(language, 'README').matchAll(/^- \[(.+)\]\((runbook-.+)\.md\)$/gm);
   return {
-    questions: readEntries(language, 'questions'),
+    questions: Object.fromEntries(
+      ANSWERS.map(({ name }) => [
+        `answers/${name}.html`,
+        titleOf(readPage(language, `answers/${name}`)),
+      ]),
+    ),
     errors: readEntries(language, 'errors'),
     troubleshooting: readEntries(language, 'troubleshooting'),
     runbooks: Object.fromEntries([...runbooks].map(([, title, page]) => [`${page}.html`, title])),

@@ -22,6 +22,10 @@ for (const name of ['theme', 'motion']) {
   if (value !== 'system') document.documentElement.dataset[name] = value;
 }
 
+// An answer used to be a section of the list of questions, and that address still opens it.
+const answer = document.getElementById(location.hash.slice(1));
+if (answer?.matches('[data-subject] a')) location.replace((answer as HTMLAnchorElement).href);
+
 const search = document.querySelector('search');
 search?.addEventListener(
   'focusin',
@@ -41,7 +45,7 @@ const nearby = new IntersectionObserver(
   },
   { rootMargin: NEARBY },
 );
-for (const figure of document.querySelectorAll('figure[data-rooms]')) nearby.observe(figure);
+for (const figure of document.querySelectorAll('figure[data-model]')) nearby.observe(figure);
 addEventListener('scroll', startWhenStill, { passive: true });
 
 // A failure (plain HTTP, private window, full disk) only disables offline use.

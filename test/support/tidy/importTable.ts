@@ -178,7 +178,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'i18n',
       'app',
     ],
-    packages: ['react', 'react-dom'],
+    packages: ['react', 'react-dom', 'lucide-react'],
   },
   app: {
     folders: [

@@ -21,6 +21,8 @@ export interface PageProps {
   readonly title: string;
   readonly description: string;
   readonly html: string;
+  /** An answer has a few related questions below its text, instead of the contents beside it. */
+  readonly isAnswer?: boolean;
   readonly navigation: readonly NavigationGroup[];
   /** The address of the page in the other language, if it is translated. */
   readonly translation: string | null;
@@ -35,16 +37,22 @@ export interface PageProps {
 }
 
 export function Page(props: PageProps): ReactNode {
-  const { address, language, html, navigation, assets } = props;
+  const { address, language, html, isAnswer, navigation, assets } = props;
   const root = rootOf(address);
   const pages = navigation.flatMap(({ links }) => links);
-  const next = address.startsWith('guide/')
-    ? pages[pages.findIndex((one) => one.address === address) + 1]
-    : undefined;
+  const next =
+    address.startsWith('guide/') && !isAnswer
+      ? pages[pages.findIndex((one) => one.address === address) + 1]
+      : undefined;
   return (
     <html lang={LANGUAGE_TAGS[language]}>
       <Head {...props} />
-      <body data-root={root} data-worker={assets.worker} data-search={props.search}>
+      <body
+        data-root={root}
+        data-worker={assets.worker}
+        data-search={props.search}
+        data-answer={isAnswer || undefined}
+      >
         <Header {...props} />
         <main id="text">
           <article dangerouslySetInnerHTML={{ __html: html }} />
@@ -131,8 +139,10 @@ function Head(props: PageProps): ReactNode {
   );
 }
 
-function Header({ address, language, translation }: PageProps): ReactNode {
+function Header({ address, language, translation, isAnswer }: PageProps): ReactNode {
   const root = rootOf(address);
+  const questions = `${GUIDE_FOLDERS[language]}/questions.html`;
+  const isQuestions = isAnswer === true || address === questions;
   const isGuide = address.startsWith('guide/');
   const other = otherThan(language);
   return (
@@ -143,9 +153,12 @@ function Header({ address, language, translation }: PageProps): ReactNode {
       <nav aria-label={WORDS.site[language]}>
         <b>Slotscope</b>
         <a href={root}>{WORDS.playground[language]}</a>
+        <a href={root + questions} aria-current={isQuestions || undefined}>
+          {WORDS.questions[language]}
+        </a>
         <a
           href={`${root}${GUIDE_FOLDERS[language]}/index.html`}
-          aria-current={isGuide || undefined}
+          aria-current={(isGuide && !isQuestions) || undefined}
         >
           {WORDS.guide[language]}
         </a>

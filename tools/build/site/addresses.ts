@@ -15,7 +15,7 @@ export function addressOf(source: string): string {
     .replace(/\.md$/, '.html')
     .toLowerCase();
   if (name.startsWith('guide/'))
-    return `${GUIDE_FOLDERS[languageOf(source)]}/${posix.basename(name)}`;
+    return name.replace(/^guide\/\w+/, GUIDE_FOLDERS[languageOf(source)]);
   return `manual/${name.replace(/^docs\//, '')}`;
 }
 

@@ -14,16 +14,16 @@ import type { PlayedStep } from './playFigure.ts';
 
 /** The width of a figure on a desktop and on a phone, and the least font size of its cards there. */
 const SCREENS = {
-  wide: { widthPx: 960, basePx: 14, leastPx: 16 },
-  narrow: { widthPx: 364, basePx: 14, leastPx: 13 },
+  wide: { widthPx: 700, basePx: 14, leastPx: 14 },
+  narrow: { widthPx: 340, basePx: 14, leastPx: 12.5 },
 };
 const HEIGHTS_PX = Array.from({ length: 30 }, (_, at) => 180 + 20 * at);
 /** The least height leaves no room around the cards, so a figure is this many steps higher. */
 const SPARE_STEPS = 2;
 /** The height that the labels of the mesh and the cards of a diagram need. */
-const DRAWING_HEIGHT_PX = { wide: 380, narrow: 400 };
+const DRAWING_HEIGHT_PX = { wide: 320, narrow: 380 };
 /** On a phone, the client of a migration is above its two nodes. */
-const MIGRATION_HEIGHT_PX = { wide: 340, narrow: 500 };
+const MIGRATION_HEIGHT_PX = { wide: 300, narrow: 480 };
 /** Many steps have the same shapes, also in different figures and languages. */
 const knownFits = new Map<string, boolean>();
 

@@ -1,8 +1,8 @@
 /** Plays a figure without a browser, as a reader would, and keeps each of its steps. */
-import type { Lesson } from '../../../src/model/formats/lessons/Lesson.ts';
+import type { Figure } from '../../../src/model/formats/figures/Figure.ts';
 import type { LessonState } from '../../../src/content/lessons/LessonState.ts';
 import type { RunFacts } from '../../../src/model/protocol/claims/RunFacts.ts';
-import { FigureRun, type FigureState } from '../../../src/page/site/figure/FigureRun.ts';
+import { FigureRun, STEPWISE, type FigureState } from '../../../src/page/site/figure/FigureRun.ts';
 import type { CardsModel } from '../../../src/page/views/picture/cards/CardsModel.ts';
 import { readCards } from '../../../src/page/views/picture/cards/readCards.ts';
 import { shownAt } from '../../../src/model/formats/lessons/stepParts.ts';
@@ -37,11 +37,11 @@ export interface PlayedFigure {
 
 /** @param value the index of the setting's value; by default the one with which the figure opens */
 export async function playFigure(
-  figure: Lesson,
+  figure: Figure,
   value?: number,
   host = new LocalHost(),
 ): Promise<PlayedFigure> {
-  const run = new FigureRun(figure, host, () => true);
+  const run = new FigureRun(figure, host, STEPWISE);
   const steps: PlayedStep[] = [];
   await run.start(value);
   for (;;) {
@@ -51,9 +51,11 @@ export async function playFigure(
     if (status === 'failed' || !lesson || !facts || !moment)
       throw new Error(`the figure "${figure.name}" did not get past ${steps.length} steps`);
     const model = readCards(moment);
-    const mesh = showsMesh(figure, lesson.at) ? await readMeshMoment(run, moment) : null;
-    const shown = shownAt(figure, lesson.at);
-    const diagram = showsDiagram(figure, lesson.at) ? { summary: facts.summary, shown } : null;
+    const mesh = showsMesh(lesson.lesson, lesson.at) ? await readMeshMoment(run, moment) : null;
+    const shown = shownAt(lesson.lesson, lesson.at);
+    const diagram = showsDiagram(lesson.lesson, lesson.at)
+      ? { summary: facts.summary, shown }
+      : null;
     steps.push({ state: { ...state, lesson }, facts, model, mesh, diagram });
     if (status === 'over') return { run, steps };
     run.press();

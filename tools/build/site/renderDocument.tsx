@@ -2,6 +2,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { metricText, playgroundUrl } from '../../../src/page/site/figure/figureText.ts';
 import { addressOf, languageOf, linkFrom, rootOf } from './addresses.ts';
+import { findAnswer, renderSubject } from './answerPages.ts';
+import { titleOf } from './titleOf.ts';
 import type { RunLink } from './writeRunLinks.ts';
 import type { PlayedFigure } from './playFigure.ts';
 import { NUMBER, renderMarkdown, type Rendered } from './renderMarkdown.ts';
@@ -14,6 +16,8 @@ export interface Simulated {
 
 /** `<figure id="full-sync"></figure>` places a figure. */
 const FIGURE = /^<figure id="([a-z-]+)"><\/figure>/;
+/** `<ul data-subject="cluster"></ul>` lists the common questions about a subject. */
+const SUBJECT = /^<ul data-subject="([a-z]+)"><\/ul>/;
 /** The class plans name a lesson by its title and its address. */
 const LESSON = /\*([^*\n]+)\*\s\(`(#[a-z-]+)`\)/g;
 
@@ -44,7 +48,9 @@ export function renderDocument(
   };
   const toPlayground = `${rootOf(source)}index.html`;
   const markdown = (documents.get(source) ?? '').replaceAll(LESSON, `[$1](${toPlayground}$2)`);
-  return renderMarkdown(markdown, {
+  // The question is the title of its figure, so that it stays on the screen in an embedded page too.
+  const isMain = findAnswer(source) !== undefined && figuresIn(markdown).length > 0;
+  const rendered = renderMarkdown(markdown, {
     link: (href) => {
       if (!href.startsWith('run:')) return linkFrom(source, href, documents);
       const { payload, options } = named(simulated.runLinks, href.slice('run:'.length));
@@ -52,13 +58,18 @@ export function renderDocument(
     },
     // The only other HTML is the README's animation, which is too large for the site.
     block: (html) => {
+      const subject = SUBJECT.exec(html)?.[1];
+      if (subject !== undefined) return renderSubject(subject, source, documents);
       const name = FIGURE.exec(html)?.[1];
       if (name === undefined) return '';
-      const figure = <StaticFigure {...named(simulated.figures, name)} {...{ language, root }} />;
+      const played = named(simulated.figures, name);
+      const title = isMain ? titleOf(markdown) : played.run.figure.lessons[0].title[language];
+      const figure = <StaticFigure {...played} place={{ title, language, root }} isMain={isMain} />;
       return shortenPaths(renderToStaticMarkup(figure, { identifierPrefix: name }));
     },
     paragraph: (html) => (isGuide ? html.replaceAll(NUMBER, numberOf) : html),
   });
+  return isMain ? { ...rendered, html: rendered.html.replace(/^<h1.*\n/, '') } : rendered;
 }
 
 /** More than three decimals in an SVG path cannot be seen, and only make the page larger. */

@@ -6,8 +6,10 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { shorten } from '../../../src/model/base/shorten.ts';
 import type { Lesson } from '../../../src/model/formats/lessons/Lesson.ts';
+import { findAnswerFigure } from '../../../src/content/guide/answers/answerFigures.ts';
 import { CHAPTERS, figureNamed } from '../../../src/content/guide/chapters.ts';
 import { addressOf, languageOf, findTranslation } from './addresses.ts';
+import { findAnswer, listRelated } from './answerPages.ts';
 import { extractStyles } from './extractStyles.ts';
 import { navigationOf } from './navigation.ts';
 import { Page, type PageProps } from './Page.tsx';
@@ -38,10 +40,13 @@ export async function renderSite(
     const address = addressOf(source);
     const language = languageOf(source);
     const isGuide = source.startsWith('guide/');
-    const name = posix.basename(address, '.html');
+    const answer = findAnswer(source);
+    const name = answer ? `answer-${answer.name}` : posix.basename(address, '.html');
     const { html, css } = extractStyles(withStyles);
     const figureStyles = css === '' ? null : `guide/assets/${name}-${hashOf(css)}.css`;
-    const pictured = isGuide ? CHAPTERS[name]?.[0] : undefined;
+    const figure = answer && findAnswerFigure(answer.name);
+    const pictured =
+      figure?.lessons[figure.setting?.initial ?? 0] ?? (isGuide ? CHAPTERS[name]?.[0] : undefined);
     const preview = `guide/previews/${pictured ? name : 'index'}.png`;
     const page = createElement(Page, {
       address,
@@ -54,7 +59,10 @@ export async function renderSite(
       search,
       url,
       description: shorten(summary, DESCRIPTION_CHARS_MAX),
-      navigation: navigationOf(indexPageOf(source), documents),
+      isAnswer: answer !== undefined,
+      navigation: answer
+        ? [listRelated(answer, language, documents)]
+        : navigationOf(indexPageOf(source), documents),
       translation: findTranslation(source, documents),
     });
     files.set(address, `<!doctype html>${renderToStaticMarkup(page)}`);

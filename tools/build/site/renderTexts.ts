@@ -1,6 +1,8 @@
 /** Simulates the figures and runs that pages refer to, and renders the text of those pages. */
 import { posix } from 'node:path';
+import { ANSWER_FIGURES } from '../../../src/content/guide/answers/answerFigures.ts';
 import { FIGURES } from '../../../src/content/guide/chapters.ts';
+import { figureOf } from '../../../src/content/guide/figureOf.ts';
 import { ERROR_RUNS } from '../../../src/content/guide/errorRuns.table.ts';
 import { QUESTION_RUNS } from '../../../src/content/guide/questionRuns.table.ts';
 import { prepareCards } from '../../../src/page/site/figure/prepareCards.ts';
@@ -17,6 +19,7 @@ export type Documents = ReadonlyMap<string, string>;
 type PageText = readonly [string, Rendered];
 
 const LINKED_RUNS = Object.entries({ ...ERROR_RUNS, ...QUESTION_RUNS });
+const ALL_FIGURES = [...FIGURES.map(figureOf), ...ANSWER_FIGURES];
 /** The figures that have been simulated. */
 const figures = new Map<string, PlayedFigure>();
 
@@ -35,7 +38,7 @@ async function renderTranslations(
 ): Promise<PageText[]> {
   const markdown = sources.map((source) => documents.get(source)).join('\n');
   const shown = figuresIn(markdown);
-  for (const figure of FIGURES.filter(({ name }) => shown.includes(name) && !figures.has(name)))
+  for (const figure of ALL_FIGURES.filter(({ name }) => shown.includes(name) && !figures.has(name)))
     figures.set(figure.name, await playFigure(figure, undefined, new StillHost()));
   const linked = LINKED_RUNS.filter(([name]) => markdown.includes(`run:${name}`));
   const simulated = {

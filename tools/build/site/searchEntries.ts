@@ -2,6 +2,8 @@
 import type { Passage, SearchEntry } from '../../../src/text/search/SearchEntry.ts';
 import { WORDS } from '../../../src/page/site/words.ts';
 import { addressOf, findTranslation, languageOf } from './addresses.ts';
+import { MYTHS } from '../../../src/content/lessons/myths/myths.ts';
+import { findAnswer } from './answerPages.ts';
 import { checkedEntries } from './checkedEntries.ts';
 import { OTHER_TITLES, SYMPTOM_TITLES } from './otherTitles.table.ts';
 import { NUMBER, renderMarkdown } from './renderMarkdown.ts';
@@ -26,9 +28,9 @@ export function searchEntries(documents: ReadonlyMap<string, string>): readonly 
     const chinese = pages.get(findTranslation(source, documents) ?? '') ?? [];
     // Sections are paired by position. A page with other sections than its original is listed apart.
     if (chinese.length !== english.length)
-      return [...english, ...chinese].map((section, at) => entryOf(source, at, section));
+      return [...english, ...chinese].map((section) => entryOf(source, section));
     return english.map((section, at) => ({
-      ...entryOf(source, at, section),
+      ...entryOf(source, section),
       zh: chinese[at]?.passage,
     }));
   });
@@ -44,20 +46,27 @@ export function searchEntries(documents: ReadonlyMap<string, string>): readonly 
   return [...sections.filter(({ en }) => en.text !== ''), ...settings, ...checkedEntries()];
 }
 
-function entryOf(source: string, at: number, { passage, messages }: Section): SearchEntry {
-  const otherTitles = OTHER_TITLES[passage.url.replace('guide/questions.html#', '')];
+function entryOf(source: string, { passage, messages }: Section): SearchEntry {
+  const answer = findAnswer(source);
+  const otherTitles = answer ? otherWordingsOf(answer.name) : OTHER_TITLES[passage.url];
   const symptoms = SYMPTOM_TITLES[passage.url.replace('guide/troubleshooting.html#', '')];
   const isError = TROUBLESHOOTING.test(source) && messages.length > 0;
   return {
-    kind: symptoms ? 'symptom' : isError ? 'error' : kindOf(source, at),
+    kind: symptoms ? 'symptom' : isError ? 'error' : kindOf(source),
     en: passage,
     otherTitles: symptoms ?? otherTitles,
     messages: isError ? messages : undefined,
   };
 }
 
-function kindOf(source: string, section: number): SearchEntry['kind'] {
-  if (source === 'guide/en/questions.md') return section === 0 ? 'reference' : 'question';
+function otherWordingsOf(name: string): readonly string[] {
+  const myths = MYTHS.filter(({ answer }) => answer === name);
+  return [...(OTHER_TITLES[name] ?? []), ...myths.flatMap(({ claim }) => [claim.en, claim.zh])];
+}
+
+function kindOf(source: string): SearchEntry['kind'] {
+  if (findAnswer(source)) return 'question';
+  if (source === 'guide/en/questions.md') return 'reference';
   if (/\/reference\/|\/README|^(?!README)[A-Z]+\.md/.test(source)) return 'reference';
   return source.startsWith('guide/') ? 'guide' : 'manual';
 }

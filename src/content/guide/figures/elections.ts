@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button, CLIENTS_RECOVERED, killButton } from '../figureSteps.ts';
+import { both, action, CLIENTS_RECOVERED, kill } from '../figureSteps.ts';
 
 const ONE_SUSPICION: Lesson = {
   name: 'one-suspicion',
@@ -13,7 +13,7 @@ const ONE_SUSPICION: Lesson = {
         'Each master exchanges heartbeats with the other two.',
         '每个主节点都与另外两个交换心跳。',
       ),
-      ...button('Cut the link from A to B', '断开 A 与 B 的链路', 'cut A from B'),
+      ...action('Cut the link from A to B', '断开 A 与 B 的链路', 'cut A from B'),
     },
     {
       waits: { event: 'node.pfail', times: 2 },
@@ -46,7 +46,7 @@ const CLUSTER_ELECTION: Lesson = {
         'The cluster has three masters, each with one replica.',
         '集群有三个主节点，各带一个从节点。',
       ),
-      ...killButton('A'),
+      ...kill('A'),
     },
     {
       waitsS: 0.1,
@@ -111,7 +111,7 @@ const SHORT_FREEZE: Lesson = {
         'A is about to stop replying for 4 s, as it would during a slow command.',
         'A 即将停止响应 4 s，就像在执行一条慢命令。',
       ),
-      ...button('Freeze A for 4 s', '让 A 卡住 4 s', 'pause A for 4 s'),
+      ...action('Freeze A for 4 s', '让 A 卡住 4 s', 'pause A for 4 s'),
     },
     {
       waitsS: 0.1,
@@ -150,7 +150,7 @@ const NO_MAJORITY: Lesson = {
     {
       shows: ['clients', 'opinions'],
       text: both('A and B each have a replica that is in sync.', 'A 和 B 各有一个已同步的从节点。'),
-      ...button('Kill A and B', '终止 A 和 B', 'kill A, B'),
+      ...action('Kill A and B', '终止 A 和 B', 'kill A, B'),
     },
     {
       waitsS: 30,

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button, killButton, send } from '../figureSteps.ts';
+import { both, action, kill, send } from '../figureSteps.ts';
 
 const PAIR = { kind: 'replication', replicas: 1, workload: { clients: 0 } } as const;
 const ORDERS = ['7 A> SET order:1040 paid', '8 A> SET order:1041 paid', '9 A> SET order:1042 paid'];
@@ -24,7 +24,7 @@ const REPLICATION_DELAY: Lesson = {
         'A has replied OK to three orders, one second apart.',
         'A 已对三笔订单返回 OK，每隔一秒一笔。',
       ),
-      ...killButton('A'),
+      ...kill('A'),
     },
     {
       waits: { metric: 'lostWrites', atLeast: 1 },
@@ -142,7 +142,7 @@ const EMPTY_RESTART: Lesson = {
     },
     {
       text: both('Both nodes have all three orders.', '两个节点都有全部三笔订单。'),
-      ...button('Kill and restart A', '终止并重启 A', 'kill A for 0.1 s'),
+      ...action('Kill and restart A', '终止并重启 A', 'kill A for 0.1 s'),
     },
     {
       waitsS: 0.2,

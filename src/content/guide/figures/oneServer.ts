@@ -1,12 +1,12 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button, killButton } from '../figureSteps.ts';
+import { both, action, kill } from '../figureSteps.ts';
 
 const ALONE = { kind: 'replication', replicas: 0, workload: { clients: 0 } } as const;
 const ORDER = 'SET order:1040 paid';
 const LATER_ORDER = 'SET order:1041 paid';
 /** The first write starts the fsync of its second, so the next write stays in the page cache. */
 const TWO_ORDERS = [`8.1 A> ${ORDER}`, `8.2 A> ${LATER_ORDER}`];
-const POWER_OFF = button('Cut the power', '断电', 'power off A');
+const POWER_OFF = action('Cut the power', '断电', 'power off A');
 
 const MEMORY_ONLY: Lesson = {
   name: 'memory-only',
@@ -21,7 +21,7 @@ const MEMORY_ONLY: Lesson = {
         'A replied OK ten seconds ago. The order is in its memory.',
         'A 在十秒前返回了 OK。订单保存在它的内存里。',
       ),
-      ...button('Kill and restart A', '终止并重启 A', 'kill A for 1 s'),
+      ...action('Kill and restart A', '终止并重启 A', 'kill A for 1 s'),
     },
     {
       waitsS: 1.5,
@@ -47,7 +47,7 @@ const LAST_SNAPSHOT: Lesson = {
         'A took a snapshot between the two orders, so only the first is on its disk.',
         'A 在两笔订单之间生成了快照，所以磁盘上只有第一笔。',
       ),
-      ...button('Kill and restart A', '终止并重启 A', 'kill A for 1 s'),
+      ...action('Kill and restart A', '终止并重启 A', 'kill A for 1 s'),
     },
     {
       waitsS: 1.5,
@@ -73,7 +73,7 @@ const PROCESS_CRASH: Lesson = {
         'The second order is in the kernel’s page cache, but not yet on the disk.',
         '第二笔订单已在内核的页缓存中，但还没有落盘。',
       ),
-      ...killButton('A'),
+      ...kill('A'),
     },
     {
       waitsS: 0.1,
@@ -81,7 +81,7 @@ const PROCESS_CRASH: Lesson = {
         'The process has ended, but the kernel still has the whole file.',
         '进程已经结束，但内核中的文件仍然完整。',
       ),
-      ...button('Restart A', '重启 A', 'restart A'),
+      ...action('Restart A', '重启 A', 'restart A'),
     },
     {
       waitsS: 1,

@@ -1,10 +1,10 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import type { Claim } from '../../../model/protocol/claims/Claim.ts';
-import { both, button } from '../figureSteps.ts';
+import { both, action } from '../figureSteps.ts';
 
 const QUIET = { ratePerSecond: 500, readPercent: 95, timeoutMs: 100 } as const;
 const SALE = 'set rate 7000 on the clients';
-const RAISE_RATE = button('Start the sale', '开始大促', SALE);
+const RAISE_RATE = action('Start the sale', '开始大促', SALE);
 /** Long enough for one whole second of measurements after a change. */
 const SETTLE_S = 2.2;
 const KEEPS_UP: Claim = { metric: 'currentUnservedPercent', atMost: 0 };
@@ -77,7 +77,7 @@ const HOT_KEY: Lesson = {
         'The key’s master is overloaded, while the other nodes are nearly idle.',
         '这个键的主节点过载了，其他节点却几乎空闲。',
       ),
-      ...button('Read from replicas too', '也在从节点上读取', 'set read-from both on the clients'),
+      ...action('Read from replicas too', '也在从节点上读取', 'set read-from both on the clients'),
     },
     {
       waitsS: SETTLE_S,
@@ -117,7 +117,7 @@ const FULL_MEMORY: Lesson = {
         'The clients store pictures, without a TTL.',
         '客户端正在存入图片，没有设置 TTL。',
       ),
-      ...button('Upload the catalogue', '上传全部商品图片', 'set rate 250 on the clients'),
+      ...action('Upload the catalogue', '上传全部商品图片', 'set rate 250 on the clients'),
     },
     {
       waits: IS_REJECTING,

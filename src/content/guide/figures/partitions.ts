@@ -1,7 +1,7 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button } from '../figureSteps.ts';
+import { both, action } from '../figureSteps.ts';
 
-const HEAL = button('Heal the partition', '恢复网络', 'heal');
+const HEAL = action('Heal the partition', '恢复网络', 'heal');
 
 const MINORITY_MASTER: Lesson = {
   name: 'minority-master',
@@ -16,7 +16,7 @@ const MINORITY_MASTER: Lesson = {
         'For half a second, A has been cut off from the other five nodes, but not from you.',
         'A 与其他五个节点断开已有半秒，但你仍能连上它。',
       ),
-      ...button('Record the payment', '记录付款', 'A> SET order:1045 paid'),
+      ...action('Record the payment', '记录付款', 'A> SET order:1045 paid'),
     },
     {
       waits: { reply: 'A', like: 'OK' },
@@ -73,7 +73,7 @@ const SENTINEL_SPLIT: Lesson = {
         'These clients reach only A. The three Sentinels are not drawn.',
         '这些客户端只能连上 A。图中没有画出三个哨兵。',
       ),
-      ...button('Partition A', '隔离 A', 'cut A from all'),
+      ...action('Partition A', '隔离 A', 'cut A from all'),
     },
     {
       waitsS: 20,
@@ -118,7 +118,7 @@ const FULL_COVERAGE: Lesson = {
         'A and its only replica run in the same rack.',
         'A 和它唯一的从节点在同一个机架上。',
       ),
-      ...button('Partition that rack', '隔离这个机架', 'cut A, A/1 from all and clients'),
+      ...action('Partition that rack', '隔离这个机架', 'cut A, A/1 from all and clients'),
     },
     {
       waits: {

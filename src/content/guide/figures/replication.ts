@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button, send } from '../figureSteps.ts';
+import { both, action, send } from '../figureSteps.ts';
 
 const IN_SYNC = { metric: 'replicasInSync', atLeast: 1 } as const;
 
@@ -21,7 +21,7 @@ const WRITE_STREAM: Lesson = {
     {
       waitsS: 0.01,
       text: both('A applied the write and sent it on to A/1.', 'A 执行了写入，并把它发给了 A/1。'),
-      ...button('Write to A/1', '向 A/1 写入', 'A/1> SET order:1042 paid'),
+      ...action('Write to A/1', '向 A/1 写入', 'A/1> SET order:1042 paid'),
     },
     {
       waits: { reply: 'A/1', like: 'READONLY' },
@@ -67,7 +67,7 @@ const FULL_SYNC: Lesson = {
         'A has about 20\u202f000 keys. Its replica is stopped, and will start with no data.',
         'A 约有 20\u202f000 个键。它的从节点已停止，启动时将没有任何数据。',
       ),
-      ...button('Start A/1', '启动 A/1', 'restart A/1 without files'),
+      ...action('Start A/1', '启动 A/1', 'restart A/1 without files'),
     },
     {
       waits: { event: 'repl.psyncSent' },
@@ -112,7 +112,7 @@ const BACKLOG_SIZE: Lesson = {
         'Each square is a write. A keeps at least the newest {backlogBytes} of them in its backlog.',
         '每个方块是一条写入。A 在积压缓冲区中至少保留最近的 {backlogBytes}。',
       ),
-      ...button('Cut the link', '断开链路', 'cut A from A/1'),
+      ...action('Cut the link', '断开链路', 'cut A from A/1'),
     },
     {
       waitsS: 5,
@@ -120,7 +120,7 @@ const BACKLOG_SIZE: Lesson = {
         'The link has been down for 5 s, and the clients have kept writing to A.',
         '链路已中断 5 s，其间客户端一直在向 A 写入。',
       ),
-      ...button('Restore the link', '恢复链路', 'heal'),
+      ...action('Restore the link', '恢复链路', 'heal'),
     },
     {
       waits: { all: [{ event: 'repl.continue' }, IN_SYNC] },

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button, CLIENTS_RECOVERED, send } from '../figureSteps.ts';
+import { both, action, CLIENTS_RECOVERED, send } from '../figureSteps.ts';
 
 const PLANNED_STOP: Lesson = {
   name: 'planned-stop',
@@ -13,7 +13,7 @@ const PLANNED_STOP: Lesson = {
         'A is one of three masters in a cluster, and its machine needs maintenance.',
         'A 是集群的三个主节点之一，它所在的机器需要维护。',
       ),
-      ...button('Shut down A', '关闭 A', 'shut down A'),
+      ...action('Shut down A', '关闭 A', 'shut down A'),
     },
     {
       waits: { event: 'client.failing' },
@@ -58,7 +58,7 @@ const MANUAL_FAILOVER: Lesson = {
         'A paused its writes until A/1 had caught up and was elected. A is now a replica.',
         'A 暂停写入，直到 A/1 追平并当选。A 现在是从节点。',
       ),
-      ...button('Shut down A', '关闭 A', 'shut down A'),
+      ...action('Shut down A', '关闭 A', 'shut down A'),
     },
     {
       waitsS: 5,
@@ -101,7 +101,7 @@ const ROLLING_RESTART: Lesson = {
         'Kubernetes will replace the six pods one at a time. Each needs 6 s to start.',
         'Kubernetes 将逐个替换六个 Pod，每个需要 6 s 启动。',
       ),
-      ...button('Start the rollout', '开始滚动重启'),
+      ...action('Start the rollout', '开始滚动重启'),
     },
     {
       waitsS: 1,
@@ -157,7 +157,7 @@ const UPGRADE_ORDER: Lesson = {
         'Both nodes run Redis 7.0 with an AOF.',
         '两个节点都运行 Redis 7.0，并开启了 AOF。',
       ),
-      ...button('Upgrade to Redis 8.8', '升级到 Redis 8.8'),
+      ...action('Upgrade to Redis 8.8', '升级到 Redis 8.8'),
     },
     {
       waits: { event: 'repl.failed', node: 'A/1', facts: { reason: 'snapshotUnreadable' } },

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import type { Claim } from '../../../model/protocol/claims/Claim.ts';
-import { both, button, CLIENTS_RECOVERED, killButton } from '../figureSteps.ts';
+import { both, action, CLIENTS_RECOVERED, kill } from '../figureSteps.ts';
 
 const MONITORED = { kind: 'sentinel', replicas: 1 } as const;
 
@@ -21,7 +21,7 @@ const SENTINEL_DISCOVERY: Lesson = {
         'Three Sentinels have just started. Each monitors the servers, but knows no other Sentinel.',
         '三个哨兵刚刚启动。它们都在监控服务器，但还不知道其他哨兵。',
       ),
-      ...button('Wait for a hello', '等待 hello 消息'),
+      ...action('Wait for a hello', '等待 hello 消息'),
     },
     {
       waits: logged('+sentinel'),
@@ -54,7 +54,7 @@ const ONE_SENTINEL: Lesson = {
         'Three Sentinels monitor A, with a quorum of 2.',
         '三个哨兵监控着 A，法定人数为 2。',
       ),
-      ...button('Cut S1 off from A', '断开 S1 与 A', 'cut S1 from A'),
+      ...action('Cut S1 off from A', '断开 S1 与 A', 'cut S1 from A'),
     },
     {
       waits: logged('+sdown'),
@@ -95,7 +95,7 @@ const SENTINEL_FAILOVER: Lesson = {
         'The clients asked a Sentinel for the master’s address, and write to A.',
         '客户端向哨兵查询了主节点的地址，正在向 A 写入。',
       ),
-      ...killButton('A'),
+      ...kill('A'),
     },
     {
       waitsS: 0.1,
@@ -144,7 +144,7 @@ const SENTINEL_MAJORITY: Lesson = {
         'The quorum is 1, so a single Sentinel can mark A as ODOWN.',
         '法定人数为 1，所以单个哨兵就能把 A 标记为 ODOWN。',
       ),
-      ...killButton('A'),
+      ...kill('A'),
     },
     {
       waits: logged('+odown'),

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { both, button } from '../figureSteps.ts';
+import { both, action } from '../figureSteps.ts';
 import { HALF_MIGRATED_SLOT } from '../halfMigratedSlot.ts';
 
 const MASTERS = { replicas: 0, workload: { clients: 0 } } as const;
@@ -17,7 +17,7 @@ const KEY_SLOT: Lesson = {
         'The dot on the bar marks the key’s slot, and the colour shows the slot’s owner.',
         '横条上的圆点标出键所在的槽，颜色表示槽的归属。',
       ),
-      ...button('Move 1000 slots to C', '把 1000 个槽迁往 C', 'move slots 9923-10922 to C'),
+      ...action('Move 1000 slots to C', '把 1000 个槽迁往 C', 'move slots 9923-10922 to C'),
     },
     {
       waits: {
@@ -48,7 +48,7 @@ const MOVED_REDIRECT: Lesson = {
         'The key user:1 is in slot 10778, which B owns.',
         '键 user:1 属于槽 10778，这个槽由 B 负责。',
       ),
-      ...button('Ask A for the key', '从 A 读取这个键', 'A> GET user:1'),
+      ...action('Ask A for the key', '从 A 读取这个键', 'A> GET user:1'),
     },
     {
       waits: { reply: 'A', like: 'MOVED 10778' },
@@ -56,7 +56,7 @@ const MOVED_REDIRECT: Lesson = {
         'A replies with the slot and the address of B. It does not forward the command.',
         'A 回复了槽号和 B 的地址，它不会转发命令。',
       ),
-      ...button('Ask B for the key', '从 B 读取这个键', 'B> GET user:1'),
+      ...action('Ask B for the key', '从 B 读取这个键', 'B> GET user:1'),
     },
     {
       waits: { reply: 'B', like: 'Ada' },
@@ -78,7 +78,7 @@ const HASH_TAGS: Lesson = {
         'An application wants to store a user’s name and cart with one MSET.',
         '应用想用一条 MSET 同时保存用户的姓名和购物车。',
       ),
-      ...button('Use plain key names', '使用普通键名', 'B> MSET user:1:name Ada user:1:cart 3'),
+      ...action('Use plain key names', '使用普通键名', 'B> MSET user:1:name Ada user:1:cart 3'),
     },
     {
       waits: { reply: 'B', like: 'CROSSSLOT' },
@@ -86,7 +86,7 @@ const HASH_TAGS: Lesson = {
         'The two names hash to different slots, so B rejects the command.',
         '两个键名落在不同的槽，所以 B 拒绝了命令。',
       ),
-      ...button('Use a hash tag', '使用哈希标签', 'B> MSET {user:1}:name Ada {user:1}:cart 3'),
+      ...action('Use a hash tag', '使用哈希标签', 'B> MSET {user:1}:name Ada {user:1}:cart 3'),
     },
     {
       waits: { reply: 'B', like: 'OK' },
@@ -112,7 +112,7 @@ const ASK_REDIRECT: Lesson = {
         'Slot 10778 is migrating from B to C. The name has moved, and the cart has not.',
         '槽 10778 正从 B 迁往 C。name 已经迁走，cart 还没有。',
       ),
-      ...button('Ask B for the name', '从 B 读取 name', 'B> GET {user:1}:name'),
+      ...action('Ask B for the name', '从 B 读取 name', 'B> GET {user:1}:name'),
     },
     {
       waits: { reply: 'B', like: 'ASK 10778' },
@@ -120,7 +120,7 @@ const ASK_REDIRECT: Lesson = {
         'B still owns the slot but lacks this key, so it redirects this one request to C.',
         'B 仍负责这个槽，但已没有这个键，所以只把这一次请求重定向到 C。',
       ),
-      ...button('Follow the redirect', '跟随重定向', 'C> ASKING', 'C> GET {user:1}:name'),
+      ...action('Follow the redirect', '跟随重定向', 'C> ASKING', 'C> GET {user:1}:name'),
     },
     {
       waits: { reply: 'C', like: 'Ada' },
@@ -128,7 +128,7 @@ const ASK_REDIRECT: Lesson = {
         'C does not own the slot yet. It returns the value because ASKING came first.',
         'C 还不负责这个槽。因为先收到了 ASKING，它才返回键的值。',
       ),
-      ...button('Ask B for both keys', '从 B 读取两个键', 'B> MGET {user:1}:name {user:1}:cart'),
+      ...action('Ask B for both keys', '从 B 读取两个键', 'B> MGET {user:1}:name {user:1}:cart'),
     },
     {
       waits: { reply: 'B', like: 'TRYAGAIN' },
@@ -153,7 +153,7 @@ const LIVE_RESHARDING: Lesson = {
         'The clients read and write on all three masters.',
         '客户端正在三个主节点上读写。',
       ),
-      ...button('Move 1000 slots to B', '把 1000 个槽迁往 B', 'move slots 4461-5460 to B'),
+      ...action('Move 1000 slots to B', '把 1000 个槽迁往 B', 'move slots 4461-5460 to B'),
     },
     {
       waits: { event: 'slot.migrating' },

@@ -6,6 +6,8 @@ import { OPEN_ORDER, PAID_ORDER } from '../typedWrite.ts';
 /** A common assumption about Redis, and the run that tests whether it is true. */
 interface Myth {
   readonly claim: LocalizedText;
+  /** The name of the common question that asks the same. */
+  readonly answer: string;
   readonly world?: LessonWorld;
   /** Faults that occur automatically, with their times in seconds. */
   readonly script?: readonly string[];
@@ -23,9 +25,10 @@ interface Myth {
   readonly feedback: { readonly true: LocalizedText } | { readonly false: LocalizedText };
 }
 
-const MYTHS: readonly Myth[] = [
+export const MYTHS: readonly Myth[] = [
   {
     shows: ['A', 'B', 'C', 'console'],
+    answer: 'forwarding',
     claim: {
       en: '“Nodes forward requests to the key’s owner.”',
       zh: '“节点会把请求转发给键所在的节点。”',
@@ -47,6 +50,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['slots'],
+    answer: 'slots-per-node',
     claim: { en: '“A node has about 800 slots.”', zh: '“每个节点大约有 800 个槽。”' },
     waits: { metric: 'slotsPerMaster', atLeast: 1 },
     waitsS: 1,
@@ -64,6 +68,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['console'],
+    answer: 'master-crash',
     claim: {
       en: '“A replica rejects writes even if its master is down.”',
       zh: '“即使主节点宕机，从节点也拒绝写入。”',
@@ -86,6 +91,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['lag'],
+    answer: 'master-crash',
     claim: {
       en: '“Plain replication elects a new master.”',
       zh: '“普通的主从复制会选出新的主节点。”',
@@ -108,6 +114,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['lag'],
+    answer: 'periodic-sync',
     claim: { en: '“Replicas run a full sync periodically.”', zh: '“从节点会定期全量同步。”' },
     world: { kind: 'plain' },
     waits: { event: 'repl.fullresync' },
@@ -126,6 +133,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['A', 'A/1', 'A/2', 'lag'],
+    answer: 'cluster-priority',
     claim: { en: '“Cluster ignores replica priority.”', zh: '“集群会忽略从节点优先级。”' },
     world: { replicas: 2 },
     script: ['7 A/2> CONFIG SET replica-priority 1', '8 cut A from A/2', '9.5 kill A'],
@@ -145,6 +153,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['opinions'],
+    answer: 'one-sentinel',
     claim: { en: '“One Sentinel is enough for a failover.”', zh: '“一个哨兵就能完成故障转移。”' },
     world: { kind: 'watched' },
     commands: ['cut S1 from A'],
@@ -164,6 +173,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['opinions'],
+    answer: 'sentinel-raft',
     claim: {
       en: '“Sentinels run Raft: a majority approves every decision.”',
       zh: '“哨兵使用 Raft：每个决定都经多数同意。”',
@@ -200,6 +210,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['A', 'A/1', 'keys'],
+    answer: 'consistency',
     claim: { en: '“With a replica, no write is ever lost.”', zh: '“有从节点就不会丢写入。”' },
     world: { replicas: 1 },
     script: [`6 A> ${OPEN_ORDER}`, '7 delay replication by 500 ms', `7.9 A> ${PAID_ORDER}`],
@@ -220,6 +231,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['A', 'A/1', 'keys'],
+    answer: 'empty-master',
     claim: {
       en: '“A master that restarts too soon can wipe its replica.”',
       zh: '“主节点重启太快，会清空从节点。”',
@@ -241,6 +253,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['clients', 'keys'],
+    answer: 'eviction',
     claim: {
       en: '“By default, a full server evicts old keys.”',
       zh: '“内存满了，默认会淘汰旧键。”',
@@ -267,6 +280,7 @@ const MYTHS: readonly Myth[] = [
   },
   {
     shows: ['A', 'B', 'C', 'console', 'keys'],
+    answer: 'forwarding',
     claim: { en: '“A client may ask any node.”', zh: '“客户端可以访问任意节点。”' },
     commands: ['A> -c SET user:1 x'],
     waits: { reply: '*', like: 'OK' },

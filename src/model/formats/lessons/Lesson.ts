@@ -136,7 +136,7 @@ export interface Step {
    * 8 s of real time. This is for events that the learner has already seen.
    */
   readonly quickly?: true;
-  /** If set, a figure of the guide waits at this step. A lesson pauses at every step. */
+  /** Released lesson files have this field. It has no effect, because a lesson pauses at every step. */
   readonly pauses?: true;
   /**
    * If set, the step pauses while the first message of this kind since the previous step is on its way.

@@ -6,10 +6,17 @@ interface CaptionProps {
   readonly reserve: string;
 }
 
+/** A first sentence of one word, such as "Yes.", is the answer to the figure's question. */
+const VERDICT = /^(?:[A-Z][a-z]+\. |\p{Script=Han}{1,3}。)/u;
+
 export function Caption({ text, reserve }: CaptionProps): ReactNode {
+  const [verdict = ''] = VERDICT.exec(text) ?? [];
   return (
     <div className="caption">
-      <p aria-live="polite">{text}</p>
+      <p aria-live="polite">
+        {verdict !== '' && <b>{verdict}</b>}
+        {text.slice(verdict.length)}
+      </p>
       <p className="reserve">{reserve}</p>
     </div>
   );

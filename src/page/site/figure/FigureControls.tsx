@@ -1,104 +1,92 @@
+import { Pause, Play, RotateCw, StepForward } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
-import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import { settingOf, type FigureSetting } from '../../../content/guide/figureSteps.ts';
+import type { Figure } from '../../../model/formats/figures/Figure.ts';
 import { WORDS, type SiteLanguage } from '../words.ts';
 import type { FigureRun, FigureState } from './FigureRun.ts';
+import { FigureSettingControl } from './FigureSettingControl.tsx';
 import { playgroundUrl } from './figureText.ts';
 
-/** A setting with more values than this is a slider. */
-const RADIOS_MAX = 3;
-
-interface ControlsProps {
-  readonly figure: Lesson;
-  readonly state: FigureState;
+/** What a figure needs to know about the page around it. */
+export interface FigurePlace {
+  readonly title: string;
   readonly language: SiteLanguage;
   /** The address of the playground. */
   readonly root: string;
-  /** Null until the simulation has loaded. */
-  readonly run: FigureRun | null;
 }
 
-export function FigureControls({ figure, state, language, root, run }: ControlsProps): ReactNode {
-  const { status, value, lesson, link } = state;
-  const setting = settingOf(figure);
-  const action = figure.steps.findLast(({ actions }, at) => actions && at <= (lesson?.at ?? 0))
-    ?.actions?.[0];
-  const label =
-    status === 'playing' ? WORDS.pause : status === 'paused' ? WORDS.resume : action?.text;
-  const urlOf = (payload: string): string =>
-    playgroundUrl(root, payload, language, { title: figure.title[language] });
-  const openNow = (event: MouseEvent): void => {
-    const isMoving = status === 'playing' || status === 'paused';
-    if (!run || !isMoving || event.ctrlKey || event.metaKey || event.shiftKey) return;
+interface ControlsProps {
+  readonly figure: Figure;
+  readonly state: FigureState;
+  readonly place: FigurePlace;
+  /** Null until the simulation has loaded. */
+  readonly run: FigureRun | null;
+  readonly isStepwise?: boolean;
+}
+
+const ICONS = { play: Play, pause: Pause, nextStep: StepForward, replay: RotateCw };
+
+export function FigureControls(props: ControlsProps): ReactNode {
+  const { figure, state, place, run, isStepwise = false } = props;
+  const { status, value, link } = state;
+  const { title, language, root } = place;
+  const next = isStepwise ? 'nextStep' : status === 'playing' ? 'pause' : 'play';
+  const verb = status === 'over' ? 'replay' : next;
+  const Icon = ICONS[verb];
+  const urlOf = (payload: string): string => playgroundUrl(root, payload, language, { title });
+  const openNow = (event: MouseEvent<HTMLAnchorElement>): void => {
+    const isElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || window !== top;
+    if (!run || state.lesson?.phase !== 'moving' || isElsewhere) return;
     event.preventDefault();
     void run.ask('run.link', null).then((payload) => location.assign(urlOf(payload)));
   };
   return (
     <div className="controls">
-      {setting && (
-        <SettingControl
-          {...{ setting, value, language }}
+      {figure.setting && (
+        <FigureSettingControl
+          {...{ value, language }}
           name={figure.name}
-          choose={run && ((to) => void run.start(to))}
+          setting={figure.setting}
+          choose={run && ((to) => void run.choose(to))}
         />
       )}
       <button
         type="button"
         className="action"
+        aria-label={WORDS[verb][language]}
         disabled={!run}
-        aria-disabled={status === 'over' || undefined}
         onClick={() => run?.press()}
       >
-        {label?.[language]}
+        <Icon size={16} aria-hidden />
       </button>
-      <p className="leave">
-        <button type="button" disabled={!run} onClick={() => void run?.start()}>
-          {WORDS.restart[language]}
-        </button>
-        <a href={urlOf(link)} onClick={openNow}>
-          {WORDS.open[language]}
-        </a>
-      </p>
+      <Steps {...props} />
+      <a href={urlOf(link)} onClick={openNow}>
+        {WORDS.open[language]}
+      </a>
     </div>
   );
 }
 
-interface SettingProps {
-  readonly name: string;
-  readonly setting: FigureSetting;
-  readonly value: number;
-  readonly language: SiteLanguage;
-  readonly choose: ((value: number) => void) | null;
-}
-
-function SettingControl({ name, setting, value, language, choose }: SettingProps): ReactNode {
-  const label = setting.label[language];
-  const values = setting.values.map((one) => one[language]);
-  if (values.length > RADIOS_MAX)
-    return (
-      <label className="setting">
-        <span>
-          {label} <b aria-hidden>{values[value]}</b>
-        </span>
-        <input
-          type="range"
-          max={values.length - 1}
-          value={value}
-          aria-valuetext={values[value]}
-          disabled={!choose}
-          onChange={({ target }) => choose?.(target.valueAsNumber)}
-        />
-      </label>
-    );
+/** The progress bar. A step counts as the current one as soon as the picture moves towards it. */
+function Steps({ figure, state: { lesson }, place: { language }, run }: ControlsProps): ReactNode {
+  const { labels, firstStep } = figure;
+  const current = (lesson?.at ?? firstStep) - firstStep + Number(lesson?.phase === 'moving');
   return (
-    <fieldset className="setting" disabled={!choose}>
-      <legend>{label}</legend>
-      {values.map((text, at) => (
-        <label key={text}>
-          <input type="radio" name={name} checked={at === value} onChange={() => choose?.(at)} />
-          {text}
-        </label>
+    <ol className="steps">
+      {labels.map((label, at) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a step has no other identity
+        <li key={at}>
+          <button
+            type="button"
+            aria-label={label ? undefined : `${WORDS.step[language]} ${at + 1}`}
+            aria-current={at === current ? 'step' : undefined}
+            data-reached={at <= current || undefined}
+            disabled={!run}
+            onClick={() => void run?.show(firstStep + at)}
+          >
+            {label?.[language]}
+          </button>
+        </li>
       ))}
-    </fieldset>
+    </ol>
   );
 }

@@ -10,7 +10,7 @@ export interface DiagramMoment {
   readonly shown: ShownParts | null;
 }
 
-const FONTS_PX = { wide: 16, narrow: 13.5 };
+const FONTS_PX = { wide: 14, narrow: 12.8 };
 
 interface FigureDiagramProps extends DiagramMoment {
   readonly rooms: FigureRooms;

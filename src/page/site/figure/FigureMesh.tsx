@@ -6,7 +6,7 @@ import type { FigureRooms } from './FigurePicture.tsx';
 export type MeshMoment = Pick<MeshDrawingProps, 'model' | 'messages'>;
 
 /** The font sizes of the names and the labels, at which the mesh fills a figure without magnification. */
-const FONTS = { wide: { basePx: 17, leastPx: 15 }, narrow: { basePx: 14, leastPx: 13 } };
+const FONTS = { wide: { basePx: 15, leastPx: 14 }, narrow: { basePx: 13.5, leastPx: 12.5 } };
 
 interface FigureMeshProps extends MeshMoment {
   readonly rooms: FigureRooms;

@@ -1,14 +1,11 @@
-/**
- * Plays a figure with the lesson player. Unlike a lesson, a figure continues by itself until a step has
- * a button or pauses, and it advances only while it is in view.
- */
-import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
+/** Plays a figure with the lesson player. A figure continues by itself, but only while it is in view. */
+import type { Figure } from '../../../model/formats/figures/Figure.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
-import { firstStepOf, settingOf, staysPaused } from '../../../content/guide/figureSteps.ts';
+import { timingOf } from '../../../content/guide/figureTiming.ts';
+import { exampleAction } from '../../../content/lessons/moves.ts';
 import type { LessonHost } from '../../../content/lessons/LessonHost.ts';
 import { LessonPlayer } from '../../../content/lessons/LessonPlayer.ts';
 import { isAtEnd, type LessonState } from '../../../content/lessons/LessonState.ts';
-import { readingSeconds } from '../../../content/lessons/reading.ts';
 import type { SlowSegment } from '../../../content/lessons/slowSegments.ts';
 import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { LESSON_SEED, lessonStore } from '../../store/lesson/lesson.ts';
@@ -23,8 +20,8 @@ import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import { unwrapOrThrow } from '../../../model/formats/InputError.ts';
 import { connectHost } from '../../store/session/connectHost.ts';
 
-/** `asking` waits for the step's button, and `over` is the last step. */
-export type FigureStatus = 'opening' | 'asking' | 'playing' | 'paused' | 'over' | 'failed';
+/** `over` is the last step. */
+export type FigureStatus = 'opening' | 'playing' | 'paused' | 'over' | 'failed';
 
 export interface FigureState {
   readonly status: FigureStatus;
@@ -38,10 +35,16 @@ export interface FigureState {
   readonly session: RunSession;
 }
 
-/** The reader has read a step before pressing its button, so the next step follows quickly. */
-const AFTER_BUTTON_S = 1.2;
-/** The reading time of a lesson step is meant for a slow reader at the back of a room. */
-const READING_SHARE = 0.6;
+export interface FigurePace {
+  /** Whether each step is a still picture that waits for the reader. */
+  readonly isStepwise: () => boolean;
+  readonly wait: (seconds: number) => Promise<void>;
+}
+
+export const STEPWISE: FigurePace = { isStepwise: () => true, wait: async () => {} };
+
+/** The answer with which the player passes a step's question. */
+const NO_ANSWER = -1;
 
 const SUPERSEDED = {
   ok: false,
@@ -49,28 +52,27 @@ const SUPERSEDED = {
 } as const;
 
 export class FigureRun {
-  readonly figure: Lesson;
+  readonly figure: Figure;
   readonly workspace = new Workspace({ isInteractive: false });
   state: FigureState;
   #player: LessonPlayer | null = null;
 
   #isInView = true;
   readonly #listeners = new Set<() => void>();
-  readonly #isStepwise: () => boolean;
+  readonly #pace: FigurePace;
 
-  /** @param isStepwise whether each step is a still picture that waits for the reader */
-  constructor(figure: Lesson, port: WorkerPort, isStepwise: () => boolean) {
+  constructor(figure: Figure, port: WorkerPort, pace: FigurePace) {
     this.figure = figure;
-    this.#isStepwise = isStepwise;
+    this.#pace = pace;
     this.state = {
       status: 'opening',
-      value: settingOf(figure)?.initial ?? 0,
+      value: figure.setting?.initial ?? 0,
       lesson: null,
       link: '',
       session: this.workspace.session,
     };
     void connectHost(this.workspace, port);
-    subscribeToSections(this.workspace, sectionsOf(figure));
+    subscribeToSections(this.workspace, sectionsOf(figure.lessons[0]));
     this.workspace.subscribe((run) =>
       hasStopped(run) ? this.#set({ status: 'failed' }) : this.#notify(),
     );
@@ -101,28 +103,31 @@ export class FigureRun {
     return lesson && summary && status !== 'opening' ? { ...lesson.facts, summary } : null;
   }
 
-  /** Goes to the first step, with this value of the setting. */
+  /** Goes to the first step with this value of the setting, and plays from there. */
   start(value = this.state.value): Promise<void> {
-    const player: LessonPlayer = new LessonPlayer(this.#hostOf(() => this.#player === player));
-    this.#player = player;
-    this.#set({ status: 'opening', value });
-    const moves = { predictions: {}, choices: { 0: value } };
-    return this.#advance(player, () =>
-      player.open(this.figure, firstStepOf(this.figure), LESSON_SEED, moves),
-    );
+    return this.#open(value, this.figure.firstStep, this.#pace.isStepwise());
   }
 
-  /** Performs the step's action, pauses or continues. */
+  /** Goes to a step, and pauses there. */
+  show(at: number): Promise<void> {
+    return this.#open(this.state.value, at, true);
+  }
+
+  /** Repeats the simulation with another value. A reader who steps through the figure stays at the step. */
+  choose(value: number): Promise<void> {
+    const { lesson } = this.state;
+    return lesson && this.#pace.isStepwise()
+      ? this.#open(value, lesson.at, true)
+      : this.start(value);
+  }
+
+  /** Pauses, continues, or plays the figure again. */
   press(): void {
-    const player = this.#player;
     const { status } = this.state;
-    const action = player?.step?.actions?.[0];
-    if (status === 'playing') this.#set({ status: 'paused' });
+    this.#isInView = true;
+    if (status === 'over') void this.start();
     else if (status === 'paused') this.#set({ status: 'playing' });
-    else if (status === 'asking' && player && action) {
-      this.#set({ status: 'playing' });
-      void this.#advance(player, () => player.act(action));
-    }
+    else if (status === 'playing' && !this.#pace.isStepwise()) this.#set({ status: 'paused' });
   }
 
   setInView(isInView: boolean): void {
@@ -130,39 +135,53 @@ export class FigureRun {
     this.#notify();
   }
 
-  /** Plays until the next button or the end. */
-  async #advance(player: LessonPlayer, begin: () => Promise<void>): Promise<void> {
-    try {
-      await begin();
-      while (await this.#canGoOn(player)) await player.next();
-      const lesson = player.state;
-      if (lesson?.phase !== 'told') throw new Error('The figure did not reach its next step.');
-      await this.#rest(() => player === this.#player, {
-        lesson,
-        status: isAtEnd(lesson) ? 'over' : 'asking',
-      });
-    } catch {
-      if (player === this.#player) this.#set({ status: 'failed' });
+  /** Resolves when the step is shown. The playback goes on after that. */
+  async #open(value: number, at: number, isPaused: boolean): Promise<void> {
+    const isCurrent = (): boolean => player === this.#player;
+    const player: LessonPlayer = new LessonPlayer(this.#hostOf(isCurrent));
+    const { lessons } = this.figure;
+    const fail = (): void => void (isCurrent() && this.#set({ status: 'failed' }));
+    this.#player = player;
+    this.#set({ status: 'opening', value });
+    await player
+      .open(lessons[value] ?? lessons[0], at, LESSON_SEED)
+      .then(() => this.#arrive(player, isPaused ? 'paused' : 'playing'))
+      .then(() => void this.#playOn(player).catch(fail), fail);
+  }
+
+  async #playOn(player: LessonPlayer): Promise<void> {
+    const isCurrent = (): boolean => player === this.#player;
+    const canPlay = (): boolean => !isCurrent() || this.#canPlay();
+    while (isCurrent() && this.state.status !== 'over') {
+      const { step } = player;
+      // A reader who continues a paused figure has read the step already.
+      const isRead = this.state.status === 'paused';
+      await this.until(canPlay);
+      if (!isRead) await this.#pace.wait(timingOf(step).stillS);
+      await this.until(canPlay);
+      if (!isCurrent() || step === undefined) return;
+      const action = exampleAction(step);
+      if (step.prediction) await player.predict(NO_ANSWER, false);
+      await (action ? player.act(action) : player.next());
+      await this.#arrive(player, this.#pace.isStepwise() ? 'paused' : null);
     }
   }
 
-  /** Whether the figure has a next step without a button. At a step that pauses, it waits for the reader. */
-  async #canGoOn(player: LessonPlayer): Promise<boolean> {
-    const isCurrent = (): boolean => player === this.#player;
-    const { state: lesson, step } = player;
-    if (!isCurrent() || lesson?.phase !== 'told' || step?.actions || isAtEnd(lesson)) return false;
-    if (!staysPaused(step)) return true;
-    await this.#rest(isCurrent, { lesson, status: 'paused' });
-    await this.until(() => !isCurrent() || this.state.status === 'playing');
-    return isCurrent();
+  #canPlay(): boolean {
+    return this.#isInView && this.state.status === 'playing';
   }
 
-  /** Applies a change of state once the picture and the link show the run's present moment. */
-  async #rest(isCurrent: () => boolean, change: Partial<FigureState>): Promise<void> {
+  /** Shows the player's step once the picture and the link have the run's present moment. */
+  async #arrive(player: LessonPlayer, status: FigureStatus | null): Promise<void> {
+    const lesson = player.state;
+    if (player !== this.#player) return;
+    if (lesson?.phase !== 'told') throw new Error('The figure did not reach its next step.');
     const link = await this.ask('run.link', null);
     const { session } = this.workspace;
     await refreshSummary(session);
-    if (isCurrent()) this.#set({ ...change, link, session });
+    if (player !== this.#player) return;
+    const next = isAtEnd(lesson) ? 'over' : (status ?? this.state.status);
+    this.#set({ lesson, link, session, status: next });
   }
 
   #hostOf(isCurrent: () => boolean): LessonHost {
@@ -177,17 +196,13 @@ export class FigureRun {
   }
 
   async #play(segments: readonly SlowSegment[], isCurrent: () => boolean): Promise<void> {
-    const step = this.#player?.step;
     const endUs = segments.at(-1)?.untilUs ?? 0;
-    const isRead = step?.actions !== undefined || staysPaused(step);
-    const seconds = isRead ? AFTER_BUTTON_S : READING_SHARE * readingSeconds(step);
-    const scale = seconds / segments.reduce((sum, one) => sum + one.seconds, 0);
-    const canPlay = (): boolean => this.#isInView && this.state.status === 'playing';
-    if (this.#isStepwise() && !isRead) await this.#rest(isCurrent, { status: 'paused' });
+    const { movingS } = timingOf(this.#player?.step);
+    const scale = movingS / segments.reduce((sum, one) => sum + one.seconds, 0);
     for (let nowUs = -1; nowUs < endUs;) {
-      await this.until(() => !isCurrent() || canPlay());
+      await this.until(() => !isCurrent() || this.#canPlay());
       if (!isCurrent()) return;
-      if (this.#isStepwise()) {
+      if (this.#pace.isStepwise()) {
         await this.ask('transport.seek', { atUs: endUs });
         return;
       }
@@ -195,7 +210,8 @@ export class FigureRun {
       const legs = left.map(({ untilUs, seconds: own }) => ({ untilUs, seconds: own * scale }));
       await this.ask('transport.glide', { legs, stops: true });
       await this.until(
-        () => !isCurrent() || !canPlay() || this.workspace.session.state.transport.nowUs >= endUs,
+        () =>
+          !isCurrent() || !this.#canPlay() || this.workspace.session.state.transport.nowUs >= endUs,
       );
       if (!isCurrent()) return;
       await this.ask('transport.pause', null);
@@ -206,7 +222,9 @@ export class FigureRun {
   #set(change: Partial<FigureState>): void {
     this.state = { ...this.state, ...change };
     if (change.lesson)
-      lessonStore.set(this.workspace, { stepParts: shownAt(this.figure, change.lesson.at) });
+      lessonStore.set(this.workspace, {
+        stepParts: shownAt(change.lesson.lesson, change.lesson.at),
+      });
     this.#notify();
   }
 

@@ -122,7 +122,7 @@ export function GuideSection({ list, anchors }: GuideSectionProps) {
   const t = useT();
   const language = useLanguage();
   const titles = GUIDE_LINKS[language][list];
-  const addresses = anchors?.map((anchor) => `${list}.html#${anchor}`) ?? Object.keys(titles);
+  const addresses = anchors?.map((anchor) => `answers/${anchor}.html`) ?? Object.keys(titles);
   return (
     <Section title={t(`topics.list_${list}`)}>
       {addresses.map((address) => (
