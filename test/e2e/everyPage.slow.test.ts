@@ -28,25 +28,18 @@ test('a figure runs only while it is in view', async ({ page }) => {
   await page.goto('./guide/elections.html');
   const first = page.locator('figure').first();
   const last = page.locator('figure').last();
-  for (const figure of [last, first]) {
-    await figure.scrollIntoViewIfNeeded();
-    await expect(figure).toHaveAttribute('data-status', 'asking');
-  }
-  // In view, the first figure would pause before the last has been played four times.
-  await ui.figureActionOf(first).click();
-  await expect(first).toContainText('have marked each other PFAIL');
+  await ui.loadFigure(first);
+  // In view, the first figure would end before the last has been played four times.
+  await ui.loadFigure(last);
   for (let round = 0; round < 4; round++) {
-    await ui.figureActionOf(last).click();
     await expect(last).toHaveAttribute('data-status', 'over');
-    await last.getByRole('button', { name: 'Start again' }).click();
-    await expect(last).toHaveAttribute('data-status', 'asking');
+    await last.getByRole('button', { name: 'Play again' }).click();
+    await expect(last).toHaveAttribute('data-status', 'playing');
   }
   await expect(first).toHaveAttribute('data-status', 'playing');
 
-  await first.getByRole('button', { name: /^Pause/ }).click();
-  await first.getByRole('button', { name: 'Continue' }).click();
-  // The figure waits for the reader at the moment that its caption describes.
+  await first.getByRole('button', { name: 'Pause' }).click();
   await expect(first).toHaveAttribute('data-status', 'paused');
-  await first.getByRole('button', { name: 'Continue' }).click();
+  await first.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(first).toHaveAttribute('data-status', 'over');
 });

@@ -32,14 +32,14 @@ test('a lesson file with the older part `ring` shows the mesh', async ({ page })
   await expect(ui.meshOf(page).getByText('C/1', { exact: true })).toBeVisible();
 });
 
-test('a figure waits at the hello that a server relays', async ({ page }) => {
+test('with reduced motion, a figure waits at the hello that a server relays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./guide/sentinel.html');
   const figure = page.locator('#sentinel-discovery');
-  await figure.scrollIntoViewIfNeeded();
-  await expect(figure).toHaveAttribute('data-status', 'asking');
+  await ui.loadFigure(figure);
 
   await ui.figureActionOf(figure).click();
 
-  await expect(figure).toHaveAttribute('data-status', 'paused');
+  await expect(ui.figureCaptionOf(figure)).toContainText('has published a hello');
   await expect(labelsIn(figure.locator('.live'), 'hello')).toContainText(['hello', 'named S3']);
 });

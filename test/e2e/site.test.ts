@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/build/buildPage.mjs';
 import { EXERCISES } from '../../src/content/lessons/courses.ts';
 import { TOPICS } from '../../src/content/lessons/topics.ts';
@@ -17,14 +17,6 @@ import * as ui from './ui.ts';
 
 const SITE = 'https://site.invalid/base/';
 const read = (path: string): string => readFileSync(join(DIST, path), 'utf8');
-
-async function openFigure(page: Page, address: string, name: string): Promise<Locator> {
-  await page.goto(`./guide/${address}`);
-  const figure = page.locator(`figure#${name}`);
-  await figure.scrollIntoViewIfNeeded();
-  await expect(figure).toHaveAttribute('data-status', 'asking');
-  return figure;
-}
 
 /** The position and size of every block of the text, and of each figure's controls. */
 function boxesOf(page: Page): Promise<string[]> {
@@ -116,18 +108,22 @@ test('every link of every page and search result leads to a file, an anchor or a
 test('a figure works by keyboard, its numbers follow it, and the playground continues it', async ({
   page,
 }) => {
-  const figure = await openFigure(page, 'lost-writes.html', 'replication-delay');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./guide/lost-writes.html');
+  const figure = page.locator('figure#replication-delay');
+  await ui.loadFigure(figure);
   const numbers = page.locator('[data-figure="replication-delay"]');
   await expect(numbers).toHaveText(['2', '0']);
 
   await figure.getByRole('slider').press('ArrowRight');
   await expect(numbers).toHaveText(['3', '0']);
+  await expect(figure).toHaveAttribute('data-status', 'paused');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
 
   await expect(figure).toHaveAttribute('data-status', 'over');
   await expect(numbers).toHaveText(['0', '3']);
-  await expect(ui.killAButton(figure)).toBeFocused();
+  await expect(ui.figureActionOf(figure)).toBeFocused();
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 
   await figure.getByRole('link', { name: 'Open in the playground' }).press('Enter');
@@ -143,12 +139,32 @@ test('figures share a worker, and move nothing when they load', async ({ page })
   await page.evaluate(() => document.fonts.ready);
   const before = await boxesOf(page);
   release();
-  for (const figure of await page.locator('figure').all()) {
-    await figure.scrollIntoViewIfNeeded();
-    await expect(figure).toHaveAttribute('data-status', 'asking');
-  }
+  for (const figure of await page.locator('figure').all()) await ui.loadFigure(figure);
   expect(await boxesOf(page)).toEqual(before);
   expect(page.workers()).toHaveLength(1);
+});
+
+test('an earlier address of a question opens its answer, which plays by itself and moves nothing', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto('./guide/questions.html#consistency');
+  await expect(page).toHaveTitle(/^Can Redis lose a write/);
+  await page.evaluate(() => document.fonts.ready);
+  const before = await boxesOf(page);
+  const figure = page.getByRole('figure');
+
+  await expect(ui.figureCaptionOf(figure)).toHaveText(/^Yes\. A replied OK to 25 writes/);
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
+  await expect(figure).toBeInViewport({ ratio: 1 });
+  expect(await boxesOf(page)).toEqual(before);
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+
+  await figure.getByRole('slider').press('End');
+  await figure.getByRole('button', { name: 'A/1 takes over' }).click();
+  await expect(ui.figureCaptionOf(figure)).toContainText('50 writes');
+  await page.getByRole('link', { name: 'What is split brain?' }).click();
+  await expect(page).toHaveURL(/answers\/split-brain\.html$/);
 });
 
 test.describe('on a phone, in the dark', () => {
@@ -238,14 +254,14 @@ test('a question’s link opens its own view, and closes that of the previous li
   page,
 }) => {
   const openRun = async (name: string): Promise<void> => {
-    await page.goto('./guide/questions.html');
-    await page.locator(`#${name} + p + p`).getByRole('link', { name: 'Open the run' }).click();
+    await page.goto(`./guide/answers/${name}.html`);
+    await page.getByRole('link', { name: 'Open the run' }).click();
   };
 
-  await openRun('moved-or-ask');
-  await expect(ui.replies(page)).toContainText('ASK 10778');
-  await openRun('resharding');
+  await openRun('big-key');
+  await expect(ui.replies(page)).toContainText('HGETALL');
+  await openRun('slot-count');
 
-  await expect(page.getByRole('tab', { name: 'Slots', selected: true })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Messages', selected: true })).toBeVisible();
   await expect(ui.replies(page)).toBeHidden();
 });

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lesson } from '../../src/model/formats/lessons/Lesson.ts';
 import { CHAPTERS, figureNamed } from '../../src/content/guide/chapters.ts';
-import { firstStepOf, settingOf } from '../../src/content/guide/figureSteps.ts';
+import { figureOf } from '../../src/content/guide/figureOf.ts';
 import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import { test } from './fixtures.ts';
@@ -40,16 +40,16 @@ async function playToEnd(page: Page, lesson: Lesson, input: Input): Promise<void
     figure
       .locator('input')
       .evaluateAll((all: HTMLInputElement[]) => all.map((one) => [one.checked, one.value]));
-  await figure.scrollIntoViewIfNeeded();
-  await expect(figure).toHaveAttribute('data-status', 'asking');
-  if (settingOf(lesson) !== null) {
+  const { setting, labels } = figureOf(lesson);
+  await ui.loadFigure(figure);
+  if (setting !== null) {
     const before = await valueOf();
     await input.change(figure);
-    await expect(figure).toHaveAttribute('data-status', 'asking');
+    await expect(figure).toHaveAttribute('data-status', 'paused');
     expect(await valueOf()).not.toEqual(before);
   }
-  const caption = figure.locator('[aria-live]');
-  for (let left = lesson.steps.length - firstStepOf(lesson) - 1; left > 0; left--) {
+  const caption = ui.figureCaptionOf(figure);
+  for (let left = labels.length - 1; left > 0; left--) {
     const before = await caption.innerText();
     await input.press(ui.figureActionOf(figure));
     await expect(caption).not.toHaveText(before);

@@ -27,6 +27,24 @@ export const CLIENTS_RECOVERED: Claim = {
   ],
 };
 
+/** A small server keeps up with the quiet traffic, but not with that of the sale. */
+export const QUIET = { ratePerSecond: 500, readPercent: 95, timeoutMs: 100 } as const;
+export const SALE = 'set rate 7000 on the clients';
+/** Long enough for one whole second of measurements after a change. */
+export const SETTLE_S = 2.2;
+/** The picture calls a server overloaded after two busy seconds. */
+export const IS_OVERLOADED: Claim = {
+  all: [
+    { metric: 'currentUnservedPercent', atLeast: 10 },
+    { metric: 'elapsedS', atLeast: 2.5 },
+  ],
+};
+
+/** Holds once a Sentinel has logged this event. */
+export function logged(event: string): Claim {
+  return { event: 'sentinel.event', facts: { event } };
+}
+
 export function both(en: string, zh: string = en): LocalizedText {
   return { en, zh };
 }

@@ -17,9 +17,9 @@ const RISKY_STEPS = [
 test.each(['en', 'zh'])(
   'an answer in %s links the runbook of each risky step that it names',
   (language) => {
-    const answers = (DOCUMENTS.get(`guide/${language}/questions.md`) ?? '')
-      .split('\n### ')
-      .slice(1);
+    const answers = [...DOCUMENTS].flatMap(([path, text]) =>
+      path.startsWith(`guide/${language}/answers/`) ? text : [],
+    );
 
     const named = RISKY_STEPS.flatMap(({ step, runbook }) =>
       answers.filter((answer) => step.test(answer)).map((answer) => ({ answer, runbook })),
@@ -27,7 +27,7 @@ test.each(['en', 'zh'])(
 
     expect(named.length).toBeGreaterThanOrEqual(4);
     expect(
-      named.filter(({ answer, runbook }) => !answer.includes(`(runbook-${runbook}.md)`)),
+      named.filter(({ answer, runbook }) => !answer.includes(`(../runbook-${runbook}.md)`)),
     ).toEqual([]);
   },
 );

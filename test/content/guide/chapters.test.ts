@@ -4,6 +4,7 @@ import { PERIODS } from '../../../src/simulator/engine/sentinel/periods.ts';
 import { NodeDirectory } from '../../../src/model/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/model/formats/faults/readFaults.ts';
 import { setupOf } from '../../../src/model/formats/lessons/setupOf.ts';
+import { ANSWERS } from '../../../src/content/guide/answers/answers.table.ts';
 import { CHAPTERS } from '../../../src/content/guide/chapters.ts';
 import { EXERCISES } from '../../../src/content/lessons/courses.ts';
 import { localRun } from '../../../tools/build/site/localRun.ts';
@@ -39,6 +40,7 @@ describe.each(Object.entries(CHAPTERS))('the chapter %s', (name, figures) => {
 test.each([
   ...Object.keys(CHAPTERS),
   ...RUNBOOK_NAMES.map((name) => `runbook-${name}`),
+  ...ANSWERS.map(({ name }) => `answers/${name}`),
   'errors',
   'questions',
   'troubleshooting',

@@ -2,16 +2,17 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { readDocuments } from '../../../tools/vite/siteDocuments.mjs';
 import { isTrue } from '../../../src/analysis/runs/claims/evaluateClaim.ts';
 import { readLesson } from '../../../src/model/formats/lessons/readLesson.ts';
-import { MESSAGE_STOPS } from '../../../src/model/formats/lessons/messageStops.ts';
+
 import { FIGURES } from '../../../src/content/guide/chapters.ts';
-import { firstStepOf, settingOf } from '../../../src/content/guide/figureSteps.ts';
+import { figureOf } from '../../../src/content/guide/figureOf.ts';
 import type { Claim } from '../../../src/model/protocol/claims/Claim.ts';
 import type { TimedInput } from '../../../src/model/protocol/WorldInput.ts';
 import { captionOf } from '../../../src/page/site/figure/figureText.ts';
 import { prepareCards } from '../../../src/page/site/figure/prepareCards.ts';
-import { chooseRooms, fitsIn } from '../../../tools/build/site/chooseRooms.ts';
+
 import { localRun } from '../../../tools/build/site/localRun.ts';
 import { playFigure, type PlayedStep } from '../../../tools/build/site/playFigure.ts';
+import { expectDrawable } from './expectDrawable.ts';
 import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';
 import { testQuickUse } from './testQuickUse.ts';
@@ -22,8 +23,9 @@ const CHAPTERS_TEXT = [...readDocuments()]
 
 describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
   'the figure %s',
-  (name, figure) => {
-    const { values = [null], initial = 0 } = settingOf(figure) ?? {};
+  (name, lesson) => {
+    const figure = figureOf(lesson);
+    const { values = [null], initial = 0 } = figure.setting ?? {};
     const plays = new Map<number, readonly PlayedStep[]>();
     let inputs: readonly TimedInput[] = [];
     beforeAll(async () => {
@@ -35,9 +37,9 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
       }
     });
 
-    test('is a valid lesson file, with one button at a time', () => {
-      expect(readLesson(JSON.stringify({ version: 2, ...figure }))).toMatchObject({ name });
-      for (const { actions = [] } of figure.steps.slice(firstStepOf(figure)))
+    test('is a valid lesson file, with one action at a time', () => {
+      expect(readLesson(JSON.stringify({ version: 2, ...lesson }))).toMatchObject({ name });
+      for (const { actions = [] } of lesson.steps.slice(figure.firstStep))
         expect(actions.length).toBeLessThan(2);
     });
 
@@ -50,38 +52,16 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
         expect(claims.filter((claim) => !isTrue(claim, facts))).toEqual([]);
       }
       const end = plays.get(initial)?.at(-1) as PlayedStep;
-      expect(isTrue(figure.goal as Claim, end.facts)).toBe(true);
+      expect(isTrue(lesson.goal as Claim, end.facts)).toBe(true);
     });
 
     test.each(STATEMENTS[name] ?? [])('supports the words “%s”', (words, measure, value) => {
-      expect(CHAPTERS_TEXT + JSON.stringify(figure.steps)).toContain(words);
+      expect(CHAPTERS_TEXT + JSON.stringify(lesson.steps)).toContain(words);
       expect(measure(plays.get(initial) ?? [], inputs)).toEqual(value);
     });
 
-    test('shows every step at the moment of its caption, with known metrics and room for its cards', () => {
-      for (const language of ['en', 'zh'] as const) {
-        const rooms = chooseRooms(plays.get(initial) ?? [], language);
-        for (const steps of plays.values()) {
-          expect(steps).toHaveLength(figure.steps.length - firstStepOf(figure));
-          for (const { state, facts, model, mesh, diagram } of steps) {
-            const { stopsAt } = figure.steps[state.lesson.at] ?? {};
-            const isAtMoment = stopsAt
-              ? mesh?.messages.some(
-                  ({ message, stage }) => stage === 'moving' && MESSAGE_STOPS[stopsAt](message),
-                )
-              : facts.summary.nowUs === state.lesson.facts.summary.nowUs;
-            expect([state.lesson.at, isAtMoment]).toEqual([state.lesson.at, true]);
-            expect(state.lesson.isElse && !figure.steps[state.lesson.at]?.orElse).toBe(false);
-            expect(captionOf(state.lesson, language)).not.toMatch(/^$|[–{]/);
-            if (mesh || diagram) continue;
-            expect([
-              fitsIn(rooms.wide, model, language),
-              fitsIn(rooms.narrow, model, language),
-            ]).toEqual([true, true]);
-          }
-        }
-      }
-    });
+    test('can be drawn at every step and with every value', () =>
+      expectDrawable(figure, [...plays.values()]));
 
     test('links the playground to the same state', async () => {
       const { state, facts } = (plays.get(initial) ?? []).at(-1) as PlayedStep;

@@ -1,12 +1,12 @@
 /**
- * A number in a caption, on a button or in a sentence that mentions a figure must be in words that
+ * A number in a caption, in a label or in a sentence that mentions a figure must be in words that
  * figures.long.test.ts checks. The word "one" and ordinals are not recognised as numbers.
  */
 import { expect, test } from 'vitest';
 import { readDocuments } from '../../../tools/vite/siteDocuments.mjs';
 import type { Lesson } from '../../../src/model/formats/lessons/Lesson.ts';
 import { CHAPTERS, FIGURES } from '../../../src/content/guide/chapters.ts';
-import { firstStepOf } from '../../../src/content/guide/figureSteps.ts';
+import { figureOf } from '../../../src/content/guide/figureOf.ts';
 import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';
 
@@ -15,10 +15,10 @@ const DIGITS = /(?<![\w/:.,])\d+(?:[.,\u202f]\d+)*/g;
 const SPELLED =
   /\b(?:two|three|four|five|six|seven|eight|nine|ten|half|both|single|(?:a|one) second)\b/gi;
 
-/** The captions, and the labels of the buttons that are not commands. */
+/** The captions, and the labels of the actions that are not commands. */
 function textsOf(figure: Lesson) {
   return figure.steps
-    .slice(firstStepOf(figure))
+    .slice(figureOf(figure).firstStep)
     .flatMap(({ text, orElse = [], actions = [] }) =>
       [text, orElse, actions.map((one) => one.text).filter(({ en, zh }) => en !== zh)].flat(),
     );

@@ -1,4 +1,5 @@
 /** Lessons, their editor, challenges and the figures of the guide. */
+import { expect, type Locator } from '@playwright/test';
 import { t } from '../strings.ts';
 import { byExactName, byRole, bySelector, byTestId } from './controls.ts';
 
@@ -14,3 +15,11 @@ export const editorStepsOf = bySelector('[data-steps] li > button');
 export const challengeOf = byTestId('challenge');
 export const testChallengeButton = byExactName('button', t('challenge.test_break'));
 export const figureActionOf = bySelector('.action');
+
+export const figureCaptionOf = bySelector('.caption > [aria-live]');
+
+/** Scrolls to a figure, and waits until its simulation has replaced its still picture. */
+export async function loadFigure(figure: Locator): Promise<void> {
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figureActionOf(figure)).toBeEnabled();
+}

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadChinese } from '../../../src/page/app/strings/words.ts';
 import { english } from '../../support/allEnglish.ts';
+import { ANSWER_FIGURES } from '../../../src/content/guide/answers/answerFigures.ts';
 import { FIGURES } from '../../../src/content/guide/chapters.ts';
 import { addStrings, translate } from '../../../src/text/i18n/translate.ts';
 import { COURSES } from '../../../src/content/lessons/courses.ts';
@@ -10,7 +11,7 @@ import { pairsIn } from '../../support/sameMeaning.ts';
 
 type Tables = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-const PAIRS = pairsIn([COURSES, BUILT_IN_SCENARIOS, FIGURES], '');
+const PAIRS = pairsIn([COURSES, BUILT_IN_SCENARIOS, FIGURES, ANSWER_FIGURES], '');
 
 function listStrings(tables: Tables): readonly (readonly [key: string, text: string])[] {
   return Object.entries(tables).flatMap(([part, texts]) =>

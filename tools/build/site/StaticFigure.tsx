@@ -54,9 +54,10 @@ export function StaticFigure({ run, steps, place, isMain }: StaticFigureProps): 
     </SessionContext>
   );
   const captions = steps.map(({ state }) => captionOf(state.lesson, language));
-  const others = lesson.steps
-    .flatMap(({ text, orElse }) => (orElse ? [text, orElse] : []))
-    .map((one) => one[language]);
+  const others = figure.lessons
+    .flatMap((one) => one.steps.slice(figure.firstStep))
+    .flatMap(({ text, orElse }) => (orElse ? [text, orElse] : text))
+    .map((one) => one[language].replaceAll(/\{\w+\}/g, '0.00 s'));
   const [reserve = ''] = [...captions, ...others].toSorted((a, b) => b.length - a.length);
   const { setting } = figure;
   const model: FigureModel = { figure, rooms };

@@ -17,9 +17,9 @@ const SCREENS = {
   wide: { widthPx: 700, basePx: 14, leastPx: 14 },
   narrow: { widthPx: 340, basePx: 14, leastPx: 12.5 },
 };
-const HEIGHTS_PX = Array.from({ length: 30 }, (_, at) => 180 + 20 * at);
+const HEIGHTS_PX = Array.from({ length: 32 }, (_, at) => 140 + 20 * at);
 /** The least height leaves no room around the cards, so a figure is this many steps higher. */
-const SPARE_STEPS = 2;
+const SPARE_STEPS = 1;
 /** The height that the labels of the mesh and the cards of a diagram need. */
 const DRAWING_HEIGHT_PX = { wide: 320, narrow: 380 };
 /** On a phone, the client of a migration is above its two nodes. */

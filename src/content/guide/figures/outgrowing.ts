@@ -1,20 +1,9 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import type { Claim } from '../../../model/protocol/claims/Claim.ts';
-import { both, action } from '../figureSteps.ts';
+import { both, action, IS_OVERLOADED, QUIET, SALE, SETTLE_S } from '../figureSteps.ts';
 
-const QUIET = { ratePerSecond: 500, readPercent: 95, timeoutMs: 100 } as const;
-const SALE = 'set rate 7000 on the clients';
 const RAISE_RATE = action('Start the sale', '开始大促', SALE);
-/** Long enough for one whole second of measurements after a change. */
-const SETTLE_S = 2.2;
 const KEEPS_UP: Claim = { metric: 'currentUnservedPercent', atMost: 0 };
-/** The picture calls a server overloaded after two busy seconds. */
-const IS_OVERLOADED: Claim = {
-  all: [
-    { metric: 'currentUnservedPercent', atLeast: 10 },
-    { metric: 'elapsedS', atLeast: 2.5 },
-  ],
-};
 
 const MORE_REQUESTS: Lesson = {
   name: 'more-requests',

@@ -1,10 +1,8 @@
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import type { Claim } from '../../../model/protocol/claims/Claim.ts';
-import { both, action, CLIENTS_RECOVERED, kill } from '../figureSteps.ts';
+import { both, action, CLIENTS_RECOVERED, kill, logged } from '../figureSteps.ts';
 
 const MONITORED = { kind: 'sentinel', replicas: 1 } as const;
-
-const logged = (event: string): Claim => ({ event: 'sentinel.event', facts: { event } });
 
 /** Each of the three Sentinels has discovered the other two. */
 const ALL_DISCOVERED: Claim = { event: 'sentinel.event', facts: { event: '+sentinel' }, times: 6 };
