@@ -15,8 +15,8 @@ import { captionOf } from './figureText.ts';
 import { LiveDiagram } from './LiveDiagram.tsx';
 import { LiveMesh } from './LiveMesh.tsx';
 
-/** Below the first width, the picture has the layout for a phone, up to the second. Both match figure.css. */
-const WIDE_PX = 560;
+/** Below the first width, the picture has the layout for a phone, up to the second. Both match figure.css, with the frame's margin. */
+const WIDE_PX = 576;
 const NARROW_MAX_PX = 420;
 
 interface LiveFigureProps {
