@@ -10,7 +10,7 @@ import { captionOf } from '../../../src/page/site/figure/figureText.ts';
 import { WORDS } from '../../../src/page/site/words.ts';
 import { KeySlotFrame } from '../../../src/page/views/picture/bar/KeySlotFrame.tsx';
 import { ownerOfSlot } from '../../../src/page/views/picture/bar/ownerOfSlot.ts';
-import { chooseRooms } from './chooseRooms.ts';
+import { chooseRooms } from '../../../src/page/site/figure/chooseRooms.ts';
 import type { PlayedFigure, PlayedStep } from './playFigure.ts';
 import { SessionContext } from '../../../src/page/store/session/context.ts';
 

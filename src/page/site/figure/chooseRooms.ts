@@ -1,16 +1,16 @@
 /** Chooses a height at which every step of a figure can be read. */
-import { isComplete, type Room } from '../../../src/page/charts/lanes/layoutLanes.ts';
-import { translatorFor } from '../../../src/text/i18n/translate.ts';
-import type { FigureRooms } from '../../../src/page/site/figure/FigurePicture.tsx';
-import { LANGUAGE_TAGS, type SiteLanguage } from '../../../src/page/site/words.ts';
+import { isComplete, type Room } from '../../charts/lanes/layoutLanes.ts';
+import { translatorFor } from '../../../text/i18n/translate.ts';
+import type { FigureRooms } from './FigurePicture.tsx';
+import { LANGUAGE_TAGS, type SiteLanguage } from '../words.ts';
 import {
   arrangeAll,
   shapesOf,
   type Shapes,
-} from '../../../src/page/views/picture/cards/arrangeCards.ts';
-import type { CardsModel } from '../../../src/page/views/picture/cards/CardsModel.ts';
-import { fitWith } from '../../../src/page/views/picture/cards/useFit.ts';
-import type { PlayedStep } from './playFigure.ts';
+} from '../../views/picture/cards/arrangeCards.ts';
+import type { CardsModel } from '../../views/picture/cards/CardsModel.ts';
+import { fitWith } from '../../views/picture/cards/useFit.ts';
+import type { PlayedStep } from './playSteps.ts';
 
 /** The width of a figure on a desktop and on a phone, and the least font size of its cards there. */
 const SCREENS = {
