@@ -5,12 +5,14 @@ import type { Lesson } from '../lessons/Lesson.ts';
 export interface Figure {
   readonly name: string;
   readonly setting: FigureSetting | null;
-  /** One lesson for each value of the setting, or a single one. All have the same number of steps. */
+  /** One lesson for each value of the setting, or a single one. */
   readonly lessons: readonly [Lesson, ...Lesson[]];
   /** The index of the step at which the figure opens. */
   readonly firstStep: number;
   /** A few words for each step from `firstStep` on, which name it in the progress bar. */
   readonly labels: readonly (LocalizedText | null)[];
+  /** Replaces `labels` if the values' lessons have different steps. */
+  readonly labelsByValue?: readonly Figure['labels'][];
 }
 
 /** A figure's one control. */

@@ -23,7 +23,7 @@ import {
 interface LinkForm {
   readonly prefix: string;
   readonly format: number;
-  readonly content: 'run' | 'lesson' | 'assignment';
+  readonly content: 'run' | 'lesson' | 'assignment' | 'figure';
 }
 
 const RUN_FORM: LinkForm = { prefix: 's', format: 2, content: 'run' };
