@@ -1,14 +1,16 @@
 /**
  * The script of every page of the guide and the manual. It runs before the first paint, so it only
- * applies the playground's theme. The search and the figures are fetched when they are needed,
+ * applies the playground's theme and, with `?embed`, hides all but an answer's figure. The search and the figures are fetched when they are needed,
  * and the site is cached for offline use once the reader pauses.
  */
 import '../app/theme.css';
 import './figure/figure.css';
 import './site.css';
+import './embed/embed.css';
 import { trustOwnScripts } from '../app/startup/trustOwnScripts.ts';
 import { cacheSite } from '../store/cacheSite.ts';
 import { recallText } from '../store/remembered.ts';
+import { reportHeight } from './embed/reportHeight.ts';
 
 /** A figure starts to load when it is this close to the window. */
 const NEARBY = '100% 0px';
@@ -21,6 +23,20 @@ for (const name of ['theme', 'motion']) {
   const value = recallText(name, 'system');
   if (value !== 'system') document.documentElement.dataset[name] = value;
 }
+
+const isAnswer = 'answer' in document.body.dataset;
+const canEmbed = isAnswer && new URLSearchParams(location.search).has('embed');
+const embedded = document.querySelector<HTMLElement>(canEmbed ? 'figure' : '[data-embed] figure');
+if (embedded !== null) void embed(embedded);
+
+const offer = document.querySelector<HTMLTextAreaElement>('.embed-offer textarea');
+offer
+  ?.closest('details')
+  ?.addEventListener(
+    'toggle',
+    () => void import('./embed/offerEmbedCode.ts').then((part) => part.offerEmbedCode(offer)),
+    { once: true },
+  );
 
 // An answer used to be a section of the list of questions, and that address still opens it.
 const answer = document.getElementById(location.hash.slice(1));
@@ -49,7 +65,20 @@ for (const figure of document.querySelectorAll('figure[data-model]')) nearby.obs
 addEventListener('scroll', startWhenStill, { passive: true });
 
 // A failure (plain HTTP, private window, full disk) only disables offline use.
-addEventListener('load', () => void cacheWhenQuiet().catch(() => {}));
+// The reader of an article has not asked for the whole site.
+if (embedded === null) addEventListener('load', () => void cacheWhenQuiet().catch(() => {}));
+
+async function embed(figure: HTMLElement): Promise<void> {
+  document.documentElement.dataset['embed'] = '';
+  // A link must not open the playground inside the article's iframe.
+  document.head.append(Object.assign(document.createElement('base'), { target: '_blank' }));
+  try {
+    if (!isAnswer) await (await import('./embed/startEmbed.tsx')).startEmbed(figure);
+  } catch {
+    figure.dataset['status'] = 'failed';
+  }
+  await reportHeight(figure);
+}
 
 function startWhenStill(): void {
   clearTimeout(timer);

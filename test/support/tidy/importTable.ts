@@ -167,6 +167,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   site: {
     folders: [
       'search',
+      'base',
       'protocol',
       'formats',
       'lessons',
@@ -176,6 +177,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'ui',
       'views',
       'i18n',
+      'sentences',
       'app',
     ],
     packages: ['react', 'react-dom', 'lucide-react'],

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { GUIDE_FOLDERS, MANUAL_FOLDERS } from '../../../src/model/protocol/guideFolders.ts';
+import { EMBED_WORDS } from '../../../src/page/site/embed/embedWords.ts';
 import { LANGUAGE_TAGS, WORDS, type SiteLanguage } from '../../../src/page/site/words.ts';
 import { rootOf } from './addresses.ts';
 import type { NavigationGroup } from './navigation.ts';
@@ -56,6 +57,7 @@ export function Page(props: PageProps): ReactNode {
         <Header {...props} />
         <main id="text">
           <article dangerouslySetInnerHTML={{ __html: html }} />
+          {isAnswer && html.includes('<figure') && <EmbedOffer language={language} />}
           {next && (
             <a className="next" href={root + next.address} rel="next">
               {WORDS.next[language]} {next.text}
@@ -69,6 +71,17 @@ export function Page(props: PageProps): ReactNode {
         </nav>
       </body>
     </html>
+  );
+}
+
+/** `offerEmbedCode` fills the field, because only the browser knows the site's address. */
+function EmbedOffer({ language }: Pick<PageProps, 'language'>): ReactNode {
+  return (
+    <details className="embed-offer">
+      <summary>{EMBED_WORDS.embed[language]}</summary>
+      <p>{EMBED_WORDS.paste[language]}</p>
+      <textarea aria-label={EMBED_WORDS.code[language]} rows={6} readOnly />
+    </details>
   );
 }
 
@@ -98,7 +111,7 @@ function Group({
   );
 }
 
-function Head(props: PageProps): ReactNode {
+export function Head(props: Omit<PageProps, 'html' | 'navigation' | 'search'>): ReactNode {
   const { address, language, title, description, translation, figureStyles, preview, assets, url } =
     props;
   const root = rootOf(address);

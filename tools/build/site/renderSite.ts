@@ -10,6 +10,7 @@ import { findAnswerFigure } from '../../../src/content/guide/answers/answerFigur
 import { CHAPTERS, figureNamed } from '../../../src/content/guide/chapters.ts';
 import { addressOf, languageOf, findTranslation } from './addresses.ts';
 import { findAnswer, listRelated } from './answerPages.ts';
+import { embedAddressOf, EmbedPage } from './EmbedPage.tsx';
 import { extractStyles } from './extractStyles.ts';
 import { navigationOf } from './navigation.ts';
 import { Page, type PageProps } from './Page.tsx';
@@ -69,6 +70,10 @@ export async function renderSite(
     if (figureStyles !== null) files.set(figureStyles, css);
     if (drawPreview !== null && isGuide && language === 'en' && (pictured || name === 'index'))
       files.set(preview, await drawPreview(previewOf(title, pictured)));
+  }
+  for (const language of ['en', 'zh'] as const) {
+    const page = createElement(EmbedPage, { language, assets });
+    files.set(embedAddressOf(language), `<!doctype html>${renderToStaticMarkup(page)}`);
   }
   if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
   return files;

@@ -67,8 +67,10 @@ export function FigureControls(props: ControlsProps): ReactNode {
 }
 
 /** The progress bar. A step counts as the current one as soon as the picture moves towards it. */
-function Steps({ figure, state: { lesson }, place: { language }, run }: ControlsProps): ReactNode {
-  const { labels, firstStep } = figure;
+function Steps({ figure, state, place: { language }, run }: ControlsProps): ReactNode {
+  const { lesson, value } = state;
+  const { firstStep } = figure;
+  const labels = figure.labelsByValue?.[value] ?? figure.labels;
   const current = (lesson?.at ?? firstStep) - firstStep + Number(lesson?.phase === 'moving');
   return (
     <ol className="steps">

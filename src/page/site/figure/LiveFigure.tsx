@@ -25,10 +25,14 @@ interface LiveFigureProps {
   readonly rooms: FigureRooms;
   /** The longest caption, whose room every caption takes. */
   readonly reserve: string;
+  /** Takes the place of the picture. */
+  readonly drawing?: ReactNode;
+  readonly describe?: typeof captionOf;
 }
 
 /** A running figure, without its title. */
-export function LiveFigure({ run, place, rooms, reserve }: LiveFigureProps): ReactNode {
+export function LiveFigure(props: LiveFigureProps): ReactNode {
+  const { run, place, rooms, reserve, drawing = null, describe = captionOf } = props;
   const { figure } = run;
   const state = useSyncExternalStore(run.subscribe, () => run.state);
   const { session } = state;
@@ -41,10 +45,11 @@ export function LiveFigure({ run, place, rooms, reserve }: LiveFigureProps): Rea
   const { lesson = figure.lessons[0], at = figure.firstStep } = state.lesson ?? {};
   const isMesh = showsMesh(lesson, at);
   const isDiagram = showsDiagram(lesson, at);
+  const hasPicture = framePx > 0 && drawing === null;
   return (
     <SessionContext value={session}>
       <Caption
-        text={state.lesson ? captionOf(state.lesson, place.language) : ''}
+        text={state.lesson ? describe(state.lesson, place.language) : ''}
         reserve={reserve}
       />
       <KeySlotFrame
@@ -52,11 +57,12 @@ export function LiveFigure({ run, place, rooms, reserve }: LiveFigureProps): Rea
         ownerOf={(slot) => model && ownerOfSlot(model, slot)}
       >
         <div ref={frame} className="frame">
-          {isMesh && framePx > 0 && <LiveMesh {...{ rooms, size }} />}
-          {isDiagram && framePx > 0 && (
+          {drawing}
+          {isMesh && hasPicture && <LiveMesh {...{ rooms, size }} />}
+          {isDiagram && hasPicture && (
             <LiveDiagram {...{ run, rooms, size }} shown={shownAt(lesson, at)} />
           )}
-          {!isMesh && !isDiagram && model && framePx > 0 && (
+          {!isMesh && !isDiagram && model && hasPicture && (
             <FigurePicture {...{ model, rooms, size, widthPx }} />
           )}
         </div>

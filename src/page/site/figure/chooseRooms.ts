@@ -3,11 +3,7 @@ import { isComplete, type Room } from '../../charts/lanes/layoutLanes.ts';
 import { translatorFor } from '../../../text/i18n/translate.ts';
 import type { FigureRooms } from './FigurePicture.tsx';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../words.ts';
-import {
-  arrangeAll,
-  shapesOf,
-  type Shapes,
-} from '../../views/picture/cards/arrangeCards.ts';
+import { arrangeAll, shapesOf, type Shapes } from '../../views/picture/cards/arrangeCards.ts';
 import type { CardsModel } from '../../views/picture/cards/CardsModel.ts';
 import { fitWith } from '../../views/picture/cards/useFit.ts';
 import type { PlayedStep } from './playSteps.ts';

@@ -9,11 +9,7 @@ import type { DiagramMoment } from './FigureDiagram.tsx';
 import { showsDiagram, showsMesh } from '../../../content/guide/figureSteps.ts';
 import type { MeshMoment } from './FigureMesh.tsx';
 import type { RunAtMoment } from '../../views/picture/cards/CardsMoment.ts';
-import {
-  NO_FOCUS,
-  routineNodes,
-  trafficOf,
-} from '../../views/picture/mesh/MeshSampler.ts';
+import { NO_FOCUS, routineNodes, trafficOf } from '../../views/picture/mesh/MeshSampler.ts';
 import { queryAround } from '../../views/picture/cards/messages/MessageFeed.ts';
 import { readMesh } from '../../views/picture/mesh/readMesh.ts';
 import { readShownRun } from '../../views/picture/cards/pictureState.ts';
