@@ -3,9 +3,11 @@ import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { saveLessonFile } from '../../../files/saveLessonFile.ts';
 import { assignOwnLesson } from '../../../store/homework/openHomework.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { onDemandComponent } from '../../../ui/lazy.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { LargeQrCode } from '../../shared/qr/LargeQrCode.tsx';
 import { LessonSlides, LessonVideo } from '../export/forms.ts';
+import { EmbedChoice } from './EmbedChoice.tsx';
 import { FormChoice } from './FormChoice.tsx';
 import { EmbedCode } from './ForSlides.tsx';
 import { LinkField } from './LinkField.tsx';
@@ -16,6 +18,10 @@ import styles from './ShareDialog.module.css';
 import { useSharedLesson, type SharedLesson } from './useSharedLesson.ts';
 import { HtmlFileForm } from './HtmlFileForm.tsx';
 import { LinkLimits } from './LinkLimits.tsx';
+
+const LessonFigure = onDemandComponent(() =>
+  import('./figure/LessonFigure.tsx').then((part) => part.LessonFigure),
+);
 
 interface FormProps {
   readonly shared: SharedLesson;
@@ -28,6 +34,13 @@ interface FormProps {
 /** The forms in which a lesson is shared. A new form needs a row here and the string `as_NAME`. */
 const FORMS = {
   link: LessonLink,
+  figure: (props) => (
+    <EmbedChoice
+      figure={<LessonFigure lesson={props.shared.lesson} />}
+      onFile={props.onFile}
+      playground={<LessonEmbed {...props} />}
+    />
+  ),
   embed: LessonEmbed,
   file: ({ shared }) => <HtmlFileForm getSubject={() => shared} />,
   video: ({ shared }) => <LessonVideo lesson={shared.lesson} seed={shared.seed} />,
@@ -46,10 +59,11 @@ export function ShareLesson({ lesson, isBuiltIn }: ShareLessonProps) {
   const shared = useSharedLesson(chosen ?? lesson, isBuiltIn);
   const Form = FORMS[form];
   // A challenge has no steps that play by themselves.
-  const { video: _video, slides: _slides, ...unplayed } = FORMS;
+  const { figure: _figure, video: _video, slides: _slides, ...unplayed } = FORMS;
+  const { embed: _embed, ...played } = FORMS;
   return (
     <>
-      <FormChoice forms={lesson.challenge ? unplayed : FORMS} value={form} onChange={setForm} />
+      <FormChoice forms={lesson.challenge ? unplayed : played} value={form} onChange={setForm} />
       <PasswordChoice passwords={passwords} />
       {chosen && (
         <Form

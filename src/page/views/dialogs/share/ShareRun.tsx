@@ -2,8 +2,10 @@ import { useState, type ComponentType } from 'react';
 import type { RequestError } from '../../../../model/protocol/messages.ts';
 import { saveRunFile } from '../../../files/sharedRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { onDemandComponent } from '../../../ui/lazy.tsx';
 import { useT } from '../../shared/language/useT.ts';
 import { RunVideo, ScreenPicture } from '../export/forms.ts';
+import { EmbedChoice } from './EmbedChoice.tsx';
 import { FormChoice } from './FormChoice.tsx';
 import { EmbedCode } from './ForSlides.tsx';
 import { LinkField } from './LinkField.tsx';
@@ -20,6 +22,10 @@ import { assert } from '../../../../model/base/assert.ts';
 import { serversInUse } from '../../../store/nodeServers.ts';
 import { useRun, useSession, useWorkspace } from '../../../store/session/context.ts';
 
+const RunFigure = onDemandComponent(() =>
+  import('./figure/RunFigure.tsx').then((part) => part.RunFigure),
+);
+
 interface FormProps {
   readonly run: RunToShare;
   /** Switches to the HTML file. */
@@ -29,7 +35,7 @@ interface FormProps {
 /** The forms in which a run is shared. A new form needs a row here and the string `as_NAME`. */
 const FORMS = {
   link: RunLink,
-  embed: RunEmbed,
+  figure: RunEmbedChoice,
   file: RunHtmlFile,
   video: pictured(RunVideo),
   picture: pictured(ScreenPicture),
@@ -82,6 +88,16 @@ function RunLink({ run, onFile }: FormProps) {
       </LinkField>
       <LinkLimits length={link.length} onFile={onFile} />
     </>
+  );
+}
+
+function RunEmbedChoice({ run, onFile }: FormProps) {
+  return (
+    <EmbedChoice
+      figure={run.isReady && <RunFigure masked={run.masked} />}
+      onFile={onFile}
+      playground={<RunEmbed run={run} onFile={onFile} />}
+    />
   );
 }
 

@@ -1,0 +1,46 @@
+/** The strings of the form *Figure*. They are not in `english.ts`, which the first screen loads. */
+import type { LocalizedText } from '../../../../../model/protocol/LocalizedText.ts';
+
+export const FIGURE_WORDS = {
+  from: { en: 'From', zh: '起点' },
+  to: { en: 'To', zh: '终点' },
+  runEnd: { en: 'End of the run', zh: '模拟结束' },
+  step: { en: 'Step {number}', zh: '第 {number} 步' },
+  picture: { en: 'Picture', zh: '画面' },
+  overview: { en: 'Nodes', zh: '节点' },
+  lesson: { en: 'As in the lesson', zh: '与课程相同' },
+  mesh: { en: 'Gossip and votes', zh: 'Gossip 与投票' },
+  backlog: { en: 'Replication backlog', zh: '复制积压缓冲区' },
+  migration: { en: 'Slot migration', zh: '槽位迁移' },
+  lagChart: { en: 'Lag chart', zh: '复制延迟图' },
+  slotCalculator: { en: 'Slot calculator', zh: '哈希槽计算器' },
+  calculatorTitle: { en: 'Where does a key go?', zh: '一个键会存到哪里？' },
+  lagTitle: { en: 'How far do the replicas lag?', zh: '从节点落后多少？' },
+  parts: { en: 'Parts', zh: '组成部分' },
+  slots: { en: 'Slots', zh: '哈希槽' },
+  discovery: { en: 'Discovery', zh: '主节点发现' },
+  clients: { en: 'Clients', zh: '客户端' },
+  writes: { en: 'Lag', zh: '复制延迟' },
+  opinions: { en: 'Detection', zh: '故障检测' },
+  keys: { en: 'Commands', zh: '命令' },
+  otherShards: { en: 'Other shards', zh: '其他分片' },
+  control: { en: 'Control', zh: '可调项' },
+  noControl: { en: 'None', zh: '无' },
+  choice: { en: 'The action of step {number}', zh: '第 {number} 步的操作' },
+  preview: { en: 'Preview', zh: '预览' },
+  width: { en: 'Width of the preview', zh: '预览宽度' },
+  working: { en: 'Simulating the figure…', zh: '正在模拟…' },
+  failed: { en: 'The figure could not be made: {text}', zh: '无法生成交互图：{text}' },
+  tooLong: {
+    en: 'This figure is too large for an embed code. Choose an earlier end, or no control.',
+    zh: '这张交互图太大，无法生成嵌入代码。请选择更早的终点，或去掉可调项。',
+  },
+  live: {
+    en: 'A run with real clients cannot become a figure while it is connected.',
+    zh: '连接着真实客户端的模拟无法生成交互图。',
+  },
+  needsBuild: {
+    en: 'A figure needs the built site. Run npm start instead of npm run dev.',
+    zh: '生成交互图需要构建好的网站。请运行 npm start，而不是 npm run dev。',
+  },
+} as const satisfies Readonly<Record<string, LocalizedText>>;
