@@ -36,7 +36,7 @@ const INPUTS: readonly TimedInput[] = [
 
 /** Searches a text, and the data of every kind of link in it. */
 function expectMasked(text: string): void {
-  const decoded = [...text.matchAll(/\b(?:([sl]\d|vs1)\.\w+|ask)\.([\w-]{40,})/g)].map(
+  const decoded = [...text.matchAll(/\b(?:([slf]\d|vs1)\.\w+|ask)\.([\w-]{40,})/g)].map(
     ([, kind = 'vs1', data = '']) => {
       const bytes = Buffer.from(data, 'base64url');
       return (kind === 'vs1' ? bytes : inflateRawSync(bytes)).toString();
@@ -62,7 +62,9 @@ async function expectLinkAndFiles(page: Page): Promise<void> {
   await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
   expectMasked(await copied(page, t('share.copy')));
   expectMasked(await ui.downloadedText(page, () => pressInDialog(page, t('share.save'))));
-  await pressInDialog(page, t('share.as_embed'));
+  await pressInDialog(page, t('share.as_figure'));
+  expectMasked(await copied(page, t('share.copyEmbed')));
+  await pressInDialog(page, t('share.embedWhole'));
   expectMasked(await copied(page, t('share.copyEmbed')));
   const html = readFileSync(await ui.saveHtmlFile(page), 'utf8');
   const [, archive = ''] = /<script id="archive"[^>]*>([^<]+)/.exec(html) ?? [];
@@ -70,7 +72,7 @@ async function expectLinkAndFiles(page: Page): Promise<void> {
   expectMasked(html.replace(archive, JSON.stringify(content)));
 }
 
-test("a run's link, files, embed code and picture", async ({ page }) => {
+test("a run's link, files, figure, embed code and picture", async ({ page }) => {
   await ui.openPage(page, `${linkTo({ scenario: 'three', inputs: INPUTS }, 5)}?console`);
   await expect(page.getByText(PASSWORD).first()).toBeVisible();
   await ui.shareButton(page).click();
@@ -84,7 +86,7 @@ test("a run's link, files, embed code and picture", async ({ page }) => {
   await expect(page.getByText(PASSWORD).first()).toBeVisible();
 });
 
-test("a lesson's link, files, embed code, slides and assignment", async ({ page }) => {
+test("a lesson's link, files, figure, embed code, slides and assignment", async ({ page }) => {
   const lesson = recordedLesson(`The password is ${PASSWORD}.`);
   await ui.shareLesson(
     page,

@@ -1,17 +1,22 @@
 /** Makes the figures of a run. Each value of the control gets the steps and captions of its own run. */
+import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import type { FigureChart, SharedFigure } from '../../../model/formats/figures/SharedFigure.ts';
 import type { Lesson, Step } from '../../../model/formats/lessons/Lesson.ts';
 import { SUGGESTED_TEXT } from '../../../model/formats/lessons/placeholders.ts';
 import { packBranch } from '../../../model/formats/lessons/recordedBranches.ts';
 import type { ShownParts } from '../../../model/formats/lessons/stepParts.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
-import { keyOfMoment, type MomentKind } from '../../../model/protocol/moments/Moment.ts';
+import {
+  keyOfMoment,
+  type Moment,
+  type MomentKind,
+} from '../../../model/protocol/moments/Moment.ts';
 import type { PairedRun } from '../../../model/protocol/RunPair.ts';
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import { momentsUntil, SEARCH_US } from '../findMoments.ts';
 import type { Ask } from '../LessonHost.ts';
 import { valueOf } from '../proposal/locateSteps.ts';
-import { periodStops, type FigurePeriod, type PeriodStop } from './periodStops.ts';
+import { coversPeriod, periodStops, type FigurePeriod, type PeriodStop } from './periodStops.ts';
 import type { RunControl } from './runControls.ts';
 
 export interface RunFigureChoices {
@@ -57,6 +62,9 @@ const TALLIES: readonly (readonly [MomentKind, LocalizedText])[] = [
   ],
 ];
 
+/** The first search for a period's moments ends this long after the period. */
+const NEAR_US = 3 * SECOND_US;
+
 const CALCULATOR_TEXT: LocalizedText = {
   en: 'Type a key to see its hash slot, and the master that owns the slot.',
   zh: '输入一个键，查看它的哈希槽，以及负责这个槽的主节点。',
@@ -68,15 +76,9 @@ export async function figureOfRun(
   run: RunPosition,
   { title, period, shows, chart, control }: RunFigureChoices,
 ): Promise<SharedFigure> {
-  const endUs = period.last?.atUs ?? run.atUs;
-  // With another value, the period's last event may happen later.
-  const untilUs = control === null ? run.atUs : endUs + SEARCH_US;
   const played: { readonly variant: PairedRun; readonly stops: readonly PeriodStop[] }[] = [];
-  for (const variant of control?.runs ?? [run]) {
-    const moments = await momentsUntil(ask, packBranch({ ...variant, atUs: untilUs }), untilUs);
-    const known = valueOf(moments).filter(({ atUs }) => atUs <= untilUs);
-    played.push({ variant, stops: periodStops(known, period, endUs) });
-  }
+  for (const variant of control?.runs ?? [run])
+    played.push({ variant, stops: await findStops(ask, { ...variant, atUs: run.atUs }, period) });
   const everyStop = played.flatMap(({ stops }) => stops);
   const lessons = played.map(({ variant, stops }) => {
     const texts = stops.map((_, at) =>
@@ -111,6 +113,22 @@ export function slotCalculatorOf(run: RunPosition, title: LocalizedText): Shared
     firstStep: 0,
     labels: [null],
   };
+}
+
+/** With another value, the period's last event may happen later, so the search goes on until it is found. */
+async function findStops(
+  ask: Ask,
+  run: RunPosition,
+  period: FigurePeriod,
+): Promise<readonly PeriodStop[]> {
+  const endUs = period.last?.atUs ?? run.atUs;
+  const search = async (untilUs: number): Promise<readonly Moment[]> =>
+    valueOf(await momentsUntil(ask, packBranch(run), untilUs)).filter(
+      ({ atUs }) => atUs <= untilUs,
+    );
+  const near = await search(endUs + NEAR_US);
+  const isWhole = coversPeriod(near, period, endUs + NEAR_US);
+  return periodStops(isWhole ? near : await search(endUs + SEARCH_US), period, endUs);
 }
 
 function closingText(own: readonly PeriodStop[], all: readonly PeriodStop[]): LocalizedText {

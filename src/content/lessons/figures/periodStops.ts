@@ -45,12 +45,8 @@ export function periodStops(
 ): readonly PeriodStop[] {
   const start = must(moments[0], 'a run begins with a moment');
   const first = findCounterpart(moments, period.first);
-  const last = period.last && findCounterpart(moments, period.last);
   const beginsUs = (first ?? period.first).atUs;
-  const toUs = Math.max(
-    beginsUs,
-    last ? lastOutcomeUs(moments, last) : (period.last?.atUs ?? endUs),
-  );
+  const toUs = Math.max(beginsUs, period.last ? findEndUs(moments, period.last, beginsUs) : endUs);
   const fromUs = Math.max(0, beginsUs - LEAD_US);
   const within = moments.filter(({ atUs }) => atUs > fromUs && atUs <= toUs);
   const latest = moments.findLast(({ atUs }) => atUs <= toUs) ?? start;
@@ -69,16 +65,34 @@ export function periodStops(
   ];
 }
 
+/** Whether the moments up to this time include the period's last event with its outcome. */
+export function coversPeriod(
+  moments: readonly Moment[],
+  { last }: FigurePeriod,
+  untilUs: number,
+): boolean {
+  return (
+    last === null || (findCounterpart(moments, last)?.atUs ?? Infinity) + OUTCOME_US <= untilUs
+  );
+}
+
 /** A control removes the changes of its own setting, so a change is found by its time. */
 function findCounterpart(moments: readonly Moment[], moment: Moment): Moment | null {
   if ((moment.keyKind ?? moment.kind) !== 'change') return findMoment(moments, moment);
   return moments.find(({ kind, atUs }) => kind === moment.kind && atUs === moment.atUs) ?? null;
 }
 
-/** Another setting can add a loss, or change the order of the loss and the recovery. */
-function lastOutcomeUs(moments: readonly Moment[], last: Moment): number {
-  if (last.kind !== 'loss' && last.kind !== 'recovery') return last.atUs;
-  const isOutcome = ({ kind, subject, atUs }: Moment): boolean =>
-    OUTCOMES.includes(kind) && subject === last.subject && atUs <= last.atUs + OUTCOME_US;
-  return (moments.findLast(isOutcome) ?? last).atUs;
+/**
+ * Returns the time at which the period ends in this run. Another setting can add or prevent a loss, so
+ * a period that ends with the outcome of a failover includes the whole outcome of this run's failover.
+ */
+function findEndUs(moments: readonly Moment[], wanted: Moment, beginsUs: number): number {
+  const { atUs: lastUs } = findCounterpart(moments, wanted) ?? wanted;
+  if (wanted.kind !== 'loss' && wanted.kind !== 'recovery') return lastUs;
+  const outcomes = moments.filter(
+    ({ kind, subject, atUs }) =>
+      OUTCOMES.includes(kind) && subject === wanted.subject && atUs >= beginsUs,
+  );
+  const settledUs = Math.max(lastUs, outcomes[0]?.atUs ?? 0) + OUTCOME_US;
+  return Math.max(lastUs, outcomes.findLast(({ atUs }) => atUs <= settledUs)?.atUs ?? 0);
 }

@@ -2,6 +2,8 @@ import type { HeightMessage } from '../../../model/formats/figures/figureEmbedCo
 
 /** The frame's border, above and below the figure. */
 const BORDERS_PX = 2;
+/** After a change of width, the picture needs another render before it has its new height. */
+const SETTLE_MS = 60;
 
 /** Tells the embedding page which height the figure needs, now and whenever its size changes. */
 export async function reportHeight(figure: HTMLElement): Promise<void> {
@@ -16,5 +18,9 @@ export async function reportHeight(figure: HTMLElement): Promise<void> {
   await document.fonts.ready;
   // A browser may not run the observer in an iframe that is out of view.
   report();
-  new ResizeObserver(report).observe(figure);
+  let timer = 0;
+  new ResizeObserver(() => {
+    clearTimeout(timer);
+    timer = window.setTimeout(report, SETTLE_MS);
+  }).observe(figure);
 }

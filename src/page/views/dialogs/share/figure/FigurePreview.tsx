@@ -27,7 +27,7 @@ export function FigurePreview({ url, size, onMeasured }: FigurePreviewProps): Re
   const frame = useRef<HTMLIFrameElement>(null);
   const { width, height } = useSize(room);
   const [heights, setHeights] = useState<Heights>({});
-  const unmeasured = SIZES.find((one) => heights[one] === undefined);
+  const unmeasured = SIZES.findLast((one) => heights[one] === undefined);
   const onMessage = useEffectEvent(({ source, data }: MessageEvent<unknown>): void => {
     if (source !== frame.current?.contentWindow || !isHeightMessage(data)) return;
     // A zoomed browser can round the width.
@@ -56,7 +56,7 @@ export function FigurePreview({ url, size, onMeasured }: FigurePreviewProps): Re
         width={widthPx}
         height={heightPx}
         inert={unmeasured !== undefined}
-        style={{ scale }}
+        style={{ transform: `translateX(-50%) scale(${scale})` }}
       />
     </div>
   );

@@ -49,18 +49,29 @@ export interface RunFigureDraft {
   readonly control: RunControl | null;
 }
 
-/** With more nodes, a figure is too high for an article, so it begins with only the shard that the period is about. */
-const NODES_MAX = 6;
+/** The picture of more nodes is too high for an article. */
+const NODES_MAX = 9;
 
-export function firstDraft({ moments, summary }: FigureSource): RunFigureDraft {
+/** A figure begins with only one shard if the period is a failover that involves no other shard. */
+export function firstDraft(source: FigureSource): RunFigureDraft {
+  const { moments, summary } = source;
   const period = suggestedPeriod(moments);
-  const keys = momentsIn(moments, period).some(({ kind }) => kind === 'command');
+  const within = momentsIn(moments, period);
+  const names = namesInShard(source, period);
+  const isOneFailover =
+    within.some(({ kind }) => kind === 'promotion') &&
+    within.every(
+      ({ subject, inputs = [] }) =>
+        names.includes(subject) && inputs.every(({ type }) => type !== 'link.cut'),
+    );
+  const isPart = summary.shards.length > 1 && (isOneFailover || summary.nodes.length > NODES_MAX);
+  const keys = within.some(({ kind }) => kind === 'command');
   return {
     title: null,
     period,
     picture: 'overview',
-    parts: { clients: !keys, writes: true, opinions: true, keys },
-    hasOtherShards: summary.nodes.length <= NODES_MAX,
+    parts: { clients: !keys && !isPart, writes: true, opinions: true, keys },
+    hasOtherShards: !isPart,
     control: null,
   };
 }
