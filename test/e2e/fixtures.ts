@@ -109,11 +109,13 @@ export const test = testInReusedTab.extend<{ complaints: string[] } & Options>({
 
 /**
  * The icon and the panels' scripts are fetched after the first screen. The browser aborts those
- * requests if a test leaves the page before they have finished. A video's player aborts its own.
+ * requests if a test leaves the page before they have finished. A video's player aborts its own, and
+ * so does the preview of a figure when the author makes another choice.
  */
 function isAbandoned(request: Request): boolean {
   const isUpdateCheck = request.resourceType() === 'fetch' && /\/(\?|$)/.test(request.url());
-  const isBackground = isUpdateCheck || /^blob:|\/icon\.svg$|\/assets\//.test(request.url());
+  const isBackground =
+    isUpdateCheck || /^blob:|\/icon\.svg$|\/assets\/|\/figure\.html/.test(request.url());
   return isBackground && request.failure()?.errorText === 'net::ERR_ABORTED';
 }
 

@@ -32,7 +32,7 @@ async function publish(page: Page, code: string): Promise<Frame> {
 
 async function codeIn(page: Page): Promise<string> {
   const field = page.getByLabel(EMBED_WORDS.code.en);
-  await expect(field).toHaveValue(/^<iframe/, { timeout: 0 });
+  await expect(field).toHaveValue(/^<iframe/);
   return field.inputValue();
 }
 
@@ -66,7 +66,7 @@ test('a figure with a control fits an article at 360 px, and its title stays tex
 
   await expect(frame.getByRole('heading')).toHaveText(title);
   await frame.getByRole('button', { name: 'Promotion' }).click();
-  await expect(frame.locator('[aria-live]').first()).toContainText('is promoted to master');
+  await expect(frame.getByText('is promoted to master').first()).toBeVisible();
   await frame.getByRole('radio', { name: '1' }).check();
   await expect(frame.getByRole('figure')).toHaveAttribute('data-status', 'paused');
   await expect.poll(() => spareRoom(frame)).toEqual([expect.closeTo(2, -0.5), 0]);

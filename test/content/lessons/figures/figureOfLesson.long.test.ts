@@ -59,6 +59,6 @@ test('the figure of every built-in lesson has a valid link, with each of its con
   for (const lesson of lessons)
     for (const choice of [null, ...listChoiceSteps(lesson, lesson.steps.length - 1)]) {
       const figure = await throughLink(figureOfLesson(lesson, { ...whole(lesson), choice }));
-      expect(figure.lessons[0].steps, lesson.name).toHaveLength(lesson.steps.length);
+      expect(figure.lessons[0].steps).toHaveLength(lesson.steps.length);
     }
 });
