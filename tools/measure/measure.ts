@@ -18,6 +18,7 @@ import { measureLargeCluster } from './measureLargeCluster.ts';
 import { measurePlot } from './measurePlot.ts';
 import { measureFirstLoad } from './measureFirstLoad.ts';
 import { measureFrames } from './measureFrames.ts';
+import { measureFigures } from './measureFigures.ts';
 import { measureGuide } from './measureGuide.ts';
 import { measureLesson } from './measureLesson.ts';
 import { measureLoad } from './measureLoad.ts';
@@ -46,6 +47,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['applications', 'breaking each example, and playback of an application', measureApplications],
   ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
   ['guide', 'loading and scrolling each chapter of the guide', measureGuide],
+  ['figures', 'loading an answer, and an article with embedded figures', measureFigures],
   ['plot', 'the time until Many runs has a curve and a finding', measurePlot],
   ['test [FILE…]', 'the time until Test has its results for each folder', measureTest],
   ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],

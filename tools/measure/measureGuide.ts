@@ -3,6 +3,7 @@
  * text is painted. It then scrolls through the chapter twice: at once, and after every figure has loaded,
  * while each figure plays as it comes into view. `layoutShift` is the sum of the browser's layout shift scores.
  */
+import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../../src/content/guide/chapters.ts';
 import type { Harness } from './Harness.ts';
 
@@ -12,8 +13,7 @@ const SCROLL_PX_PER_FRAME = 12;
 export async function measureGuide(harness: Harness): Promise<void> {
   for (const chapter of Object.keys(CHAPTERS)) {
     const page = await harness.newPage();
-    const session = await page.context().newCDPSession(page);
-    await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+    await throttle(page);
     await page.goto(`${await harness.url()}guide/${chapter}.html`);
     const firstScrollMs = await page.evaluate(scrollThrough, SCROLL_PX_PER_FRAME);
     for (const figure of await page.locator('figure').all()) {
@@ -27,7 +27,12 @@ export async function measureGuide(harness: Harness): Promise<void> {
   }
 }
 
-function readLoading(): { readonly textMs: number; readonly layoutShift: number } {
+export async function throttle(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+}
+
+export function readLoading(): { readonly textMs: number; readonly layoutShift: number } {
   const observer = new PerformanceObserver(() => {});
   observer.observe({ type: 'layout-shift', buffered: true });
   const shifts = observer.takeRecords() as (PerformanceEntry & { value: number })[];

@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import type { Figure } from '../../../src/model/formats/figures/Figure.ts';
 import { MESSAGE_STOPS } from '../../../src/model/formats/lessons/messageStops.ts';
 import { captionOf } from '../../../src/page/site/figure/figureText.ts';
-import { chooseRooms, fitsIn } from '../../../tools/build/site/chooseRooms.ts';
-import type { PlayedStep } from '../../../tools/build/site/playFigure.ts';
+import { chooseRooms, fitsIn } from '../../../src/page/site/figure/chooseRooms.ts';
+import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
 
 /**
  * Checks that a figure shows every step at the moment of its caption, with known metrics and room for its cards.

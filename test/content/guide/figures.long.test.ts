@@ -11,7 +11,8 @@ import { captionOf } from '../../../src/page/site/figure/figureText.ts';
 import { prepareCards } from '../../../src/page/site/figure/prepareCards.ts';
 
 import { localRun } from '../../../tools/build/site/localRun.ts';
-import { playFigure, type PlayedStep } from '../../../tools/build/site/playFigure.ts';
+import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
+import { playFigure } from '../../../tools/build/site/playFigure.ts';
 import { expectDrawable } from './expectDrawable.ts';
 import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';

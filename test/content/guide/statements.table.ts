@@ -5,7 +5,7 @@ import type { SentinelView } from '../../../src/model/protocol/sentinel/Sentinel
 import type { TraceKind } from '../../../src/model/protocol/Trace.ts';
 import type { TimedInput } from '../../../src/model/protocol/WorldInput.ts';
 import { metricText } from '../../../src/page/site/figure/figureText.ts';
-import type { PlayedStep } from '../../../tools/build/site/playFigure.ts';
+import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
 
 type Measure = (steps: readonly PlayedStep[], inputs: readonly TimedInput[]) => unknown;
 

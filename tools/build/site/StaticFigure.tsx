@@ -11,7 +11,8 @@ import { WORDS } from '../../../src/page/site/words.ts';
 import { KeySlotFrame } from '../../../src/page/views/picture/bar/KeySlotFrame.tsx';
 import { ownerOfSlot } from '../../../src/page/views/picture/bar/ownerOfSlot.ts';
 import { chooseRooms } from '../../../src/page/site/figure/chooseRooms.ts';
-import type { PlayedFigure, PlayedStep } from './playFigure.ts';
+import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
+import type { PlayedFigure } from './playFigure.ts';
 import { SessionContext } from '../../../src/page/store/session/context.ts';
 
 const SIZES = ['wide', 'narrow'] as const;

@@ -4,8 +4,6 @@ import { FigureRun, STEPWISE } from '../../../src/page/site/figure/FigureRun.ts'
 import { playSteps, type PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
 import { LocalHost } from './LocalHost.ts';
 
-export type { PlayedStep };
-
 export interface PlayedFigure {
   readonly run: FigureRun;
   readonly steps: readonly PlayedStep[];
