@@ -8,9 +8,9 @@ import {
   Unplug,
   X,
 } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
-import { shardMark } from '../../../charts/shardMark.ts';
+import type { ReactNode } from 'react';
 import { isStopped, type Actor } from '../../../../model/formats/lessons/castOf.ts';
+import { hueStyle } from '../../shared/chart/hueStyle.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { Crown, StoppedMark } from '../../picture/NodeGlyphs.tsx';
 import styles from './SketchThumbnail.module.css';
@@ -36,7 +36,7 @@ export function SketchThumbnail({ sketch }: { readonly sketch: Sketch }) {
           <span
             key={at}
             className={styles.row}
-            style={hueOf(row[0] ?? null)}
+            style={hueStyle(row[0]?.shard ?? -1)}
             data-row={rowKindOf(sketch, row)}
           >
             {crowd === null && at < sketch.slotOwners && <i className={styles.slots} />}
@@ -80,7 +80,7 @@ function SmallNode({
   return (
     <span
       className={styles.node}
-      style={hueOf(actor)}
+      style={hueStyle(shard)}
       data-look={isStopped(fate) ? 'stopped' : role}
       data-round={shard < 0 || undefined}
       data-cut={fate === 'cut' || undefined}
@@ -95,10 +95,4 @@ function iconOf({ fate, isMaster, shard }: Actor): ReactNode {
   if (fate === null) return isMaster && shard >= 0 && <Crown />;
   const Icon = ICONS[fate];
   return <Icon size="1em" strokeWidth={3} />;
-}
-
-function hueOf(actor: Actor | null): CSSProperties {
-  const shard = actor?.shard ?? -1;
-  const hue = shard < 0 ? 'var(--ink)' : `var(--shard-${shardMark(shard).hue})`;
-  return { '--hue': hue } as CSSProperties;
 }
