@@ -63,7 +63,7 @@ export interface Topic extends Course {
   /** The question that the topic answers. */
   readonly question: LocalizedText;
   readonly scenarios: readonly string[];
-  /** The anchors of its entries in the guide's `questions.md`. */
+  /** The names of its common questions in `guide/answers/answers.table.ts`. */
   readonly questions: readonly string[];
   /** The lessons that *Teach this* presents. One of them may belong to a related topic. */
   readonly demo: readonly Lesson[];
@@ -98,6 +98,7 @@ export const TOPICS: readonly Topic[] = [
       'replication-lag',
       'read-from-replicas',
       'master-crash',
+      'periodic-sync',
     ],
     demo: [ONE_SERVER, NEWCOMER],
   },
@@ -160,6 +161,8 @@ export const TOPICS: readonly Topic[] = [
       'replica-selection',
       'master-discovery',
       'old-master',
+      'one-sentinel',
+      'sentinel-raft',
     ],
     demo: [WHO_DECIDES, QUORUM, JOBS],
   },
@@ -195,10 +198,12 @@ export const TOPICS: readonly Topic[] = [
     scenarios: ['crashMidway', 'targetDies', 'sourceDies', 'slowMigrate'],
     questions: [
       'hash-slots',
+      'forwarding',
       'moved-or-ask',
       'hash-tags',
       'resharding',
       'slot-count',
+      'slots-per-node',
       'consistent-hashing',
     ],
     demo: [SLOTS, MOVING, ATOMIC_MIGRATION],
@@ -232,7 +237,7 @@ export const TOPICS: readonly Topic[] = [
       'takeovers',
       'rackLost',
     ],
-    questions: ['cluster-failover', 'three-masters', 'full-coverage', 'gossip'],
+    questions: ['cluster-failover', 'three-masters', 'full-coverage', 'gossip', 'cluster-priority'],
     demo: [TAKEOVER, NODE_TIMEOUT, HOW_MANY],
   },
   {

@@ -45,7 +45,7 @@ test('every scenario is in exactly one topic or in the New menu, unless it was r
 });
 
 test.each(LANGUAGES)('every common question of guide/%s is in exactly one topic', (language) => {
-  const placed = TOPICS.flatMap(({ questions }) => questions).map((one) => `questions.html#${one}`);
+  const placed = TOPICS.flatMap(({ questions }) => questions).map((one) => `answers/${one}.html`);
 
   expect(placed.toSorted()).toEqual(Object.keys(readGuideLinks(language).questions).toSorted());
 });
