@@ -39,6 +39,8 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
   try {
     await page.goto(server.url);
     const sheet = await ui.openLearn(page);
+    await expect(sheet).toContainText('Databases II 0 of 1');
+    await ui.press(sheet, 'Open the course');
     await expect(sheet.getByRole('heading', { name: 'Databases II' })).toBeVisible();
     await expect(sheet.getByRole('region', { name: 'Lessons' })).toContainText('What is <Redis>?');
     await ui.press(sheet, /^The night B died .* of errors on B/);
@@ -49,7 +51,7 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
     await expect(page).toHaveURL(/fork\/#week-one$/);
 
     await page.keyboard.press('g');
-    await sheet.getByRole('button', { name: 'For lecturers' }).click();
+    await ui.openLearnTab(page, 'For lecturers');
     const opened = page.context().waitForEvent('page');
     await sheet.getByRole('link', { name: 'Teaching plans' }).click();
     const plans = await opened;

@@ -28,7 +28,9 @@ test('by keys alone: the cluster runs on behind the dialog, and a lesson remembe
   await expect(sheet).toBeFocused();
   await ui.waitForClock(page, await ui.clockOf(page));
   await page.keyboard.press('Tab');
-  await expect(ui.buttonOf(sheet, /^Start: /)).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(ui.buttonOf(sheet, /^Start: /)).toBeVisible();
 
   const [firstStep, secondStep] = CUT_OFF.steps;
   await ui.openSearch(page);
@@ -47,6 +49,7 @@ test('by keys alone: the cluster runs on behind the dialog, and a lesson remembe
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
   await page.goto('./');
   await ui.learnButton(page).click();
+  await ui.openLearnTab(page, 'Lessons');
   await expect(sheet).toContainText(/Slots and redirects 0 of/);
   await sheet.getByRole('button', { name: t('topics.goOn', { title: CUT_OFF.title.en }) }).click();
   await expect(page.getByText(secondStep?.text.en as string)).toBeVisible();
@@ -90,15 +93,18 @@ for (const [width, height, colorScheme, locale] of sampleOf(SCREENS, 1))
   test.describe(`${width} × ${height}, ${colorScheme}, ${locale}`, () => {
     test.use({ viewport: { width, height }, colorScheme, locale });
 
-    test('the dialog fits, passes axe and keeps its back button visible', async ({ page }) => {
-      await page.goto('./#learn/elections');
-      const sheet = ui.dialogOf(page);
-      await sheet.getByRole('link').last().scrollIntoViewIfNeeded();
-      await expect(ui.buttonOf(sheet, /^(Back|返回)/)).toBeInViewport({
-        ratio: 1,
+    for (const name of ['questions', 'elections'])
+      test(`#learn/${name} fits, passes axe and keeps its back button visible`, async ({
+        page,
+      }) => {
+        await page.goto(`./#learn/${name}`);
+        const sheet = ui.dialogOf(page);
+        await sheet.getByRole('link').last().scrollIntoViewIfNeeded();
+        await expect(ui.buttonOf(sheet, /^(Back|返回)/)).toBeInViewport({
+          ratio: 1,
+        });
+        expect(await flawsIn(page)).toEqual([]);
       });
-      expect(await flawsIn(page)).toEqual([]);
-    });
   });
 
 test.describe('on a phone', () => {
@@ -113,7 +119,11 @@ test.describe('on a phone', () => {
     const sheet = ui.dialogOf(page);
     expect(await sheet.boundingBox()).toEqual({ x: 0, y: 48, width: 390, height: 796 });
 
-    await sheet.getByRole('combobox', { name: 'Topics' }).selectOption('lecturers');
+    await ui.openLearnTab(page, 'Practice');
+    await expect(ui.regionOf(sheet, 'Labs')).toBeInViewport();
+    await sheet.getByRole('combobox', { name: 'Topics' }).selectOption('runbooks');
+    await expect(sheet.getByRole('link', { name: 'Restart a cluster' })).toBeInViewport();
+    await ui.openLearnTab(page, 'For lecturers');
     await expect(sheet.getByRole('button', { name: 'Class table' })).toBeInViewport();
     expect(await flawsIn(page)).toEqual([]);
     await ui.previousButton(sheet).tap();

@@ -171,10 +171,10 @@ test('the query chooses the language, and an early action keeps the question', a
   await expect(ui.lessonBarOf(page)).toHaveAttribute('data-state', 'moving');
 });
 
-test('the bare address of Learn opens its first page', async ({ page }) => {
+test('the bare address of Learn opens the questions', async ({ page }) => {
   await page.goto('./#learn');
 
-  await expect(page).toHaveURL(/#learn\/[a-z-]+$/);
+  await expect(page).toHaveURL(/#learn\/questions$/);
   await expect(ui.dialogOf(page)).toBeVisible();
   await expect(ui.alertOf(page)).toBeHidden();
 });

@@ -47,7 +47,7 @@ test('an election adds at most five controls and 50 words, says CLUSTERDOWN once
   await ui.openCluster(page);
   await expect(ui.timelineOf(page)).toContainText(t('timeline.lagTiny'));
   await expect(ui.followWriteButton(page)).toBeVisible();
-  await expect(ui.questionsLink(page)).toHaveAttribute('href', /questions\.html$/);
+  await expect(ui.questionsLink(page)).toHaveAttribute('href', '#learn/questions');
   await expect(ui.delaySliderOf(page)).toBeVisible();
   await page.evaluate(() => document.fonts.ready);
   const first = await page.evaluate(readScreen);

@@ -120,6 +120,7 @@ test('Learn has the large text of a presentation', async ({ page }) => {
   await ui.openPage(page, 'takeover');
   await ui.presentButton(page).click();
   await page.keyboard.press('g');
+  await ui.openLearnTab(page, 'Lessons');
   await ui.press(page, /^Failover in a cluster/);
   await expect(ui.dialogOf(page).getByText(TAKEOVER.title.en, { exact: true })).toBeVisible();
 

@@ -27,6 +27,11 @@ test('the first query loads the index, and Enter opens the best answer', async (
   const opened = context.waitForEvent('page');
   await page.keyboard.press('Enter');
   await (await opened).waitForURL(/troubleshooting\.html#repeated-full-syncs$/);
+
+  await ui.search(page, 'does a node forward requests?');
+  const answer = context.waitForEvent('page');
+  await page.getByRole('option', { name: /^Does a node forward a request/ }).click();
+  await (await answer).waitForURL(/guide\/answers\/forwarding\.html$/);
 });
 
 test('a phone finds nodes, exercises and scenarios, and Escape returns the focus', async ({

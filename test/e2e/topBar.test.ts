@@ -29,7 +29,7 @@ test('a topic has an address, and its exercises, demo and scenarios lead back to
   await page.goto('./#learn/sentinel');
   await expect(learn.getByRole('link', { name: /^How many Sentinels/ })).toHaveAttribute(
     'href',
-    'guide/questions.html#three-sentinels',
+    'guide/answers/three-sentinels.html',
   );
   await button('Partitions and split brain').click();
   await page.goBack();

@@ -11,7 +11,7 @@ export const IS_DIST_PUBLISHED = Object.entries(PUBLISHED_ENV).every(
   ([name, value]) => process.env[name] === value,
 );
 
-/** The beginning of the Learn dialog, which lists a course first. */
+/** The beginning of the Learn dialog, which offers a course above the questions. */
 export const LEARN_START = IS_DIST_PUBLISHED
-  ? /Start: What is <Redis>\? .*One server and its disk 0 of \d+/
-  : /Start: What survives a power failure\? .*One server and its disk 0 of \d+/;
+  ? /Databases II 0 of 1 Open the course Most asked .*Can Redis lose a write/
+  : /Back Most asked .*Can Redis lose a write/;

@@ -59,6 +59,11 @@ export async function openLearn(page: Page): Promise<Locator> {
   return sheet;
 }
 
+/** Opens a tab of Learn, whose name may be followed by the learner's progress. */
+export function openLearnTab(page: Page, name: string): Promise<void> {
+  return press(learnSheetOf(page).getByRole('navigation', { name: 'Learn' }), name);
+}
+
 /** Chooses an item of the deployment's menu. */
 export async function chooseInDeployment(page: Page, name: string | RegExp): Promise<void> {
   await deploymentButton(topBarOf(page)).click();

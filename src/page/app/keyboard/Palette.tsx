@@ -1,13 +1,12 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useT, type T } from '../../views/shared/language/useT.ts';
-import type { AnswerIndex } from '../../../text/search/AnswerIndex.ts';
-import { loadAnswers } from '../../../text/search/loadAnswers.ts';
 import { canOpenStart, openDialog, useLayout } from '../../store/layout.ts';
 import { changeSavedRuns, useKept } from '../../store/saved/savedRuns.ts';
 import { CommandBox, type CommandRow } from '../../ui/CommandBox.tsx';
 import { saveChartAs } from '../../views/shared/chart/saveChartAs.ts';
 import { useDocuments } from '../../views/shared/labels/useDocuments.ts';
 import { useLanguage } from '../../views/shared/labels/useLocalized.ts';
+import { useAnswers } from '../../views/shared/search/useAnswers.ts';
 import { commands } from './commands.ts';
 import { importPasted } from './importPasted.ts';
 import { listLibrary } from './listLibrary.ts';
@@ -17,8 +16,6 @@ import { useSession, useWorkspace } from '../../store/session/context.ts';
 /** More matches would push the answers out of view, and more answers the exercises. */
 const MATCHES_BEFORE_ANSWERS = 4;
 const ANSWERS_MAX = 3;
-/** Building the index blocks the page briefly, so it waits for a pause in the typing. */
-const LOAD_DELAY_MS = 300;
 
 /** The page's one search. It finds commands, nodes, answers, exercises, scenarios and saved runs. */
 export function Palette() {
@@ -71,18 +68,6 @@ function OpenPalette() {
       onPaste={canOpenStart(session) ? (event) => importPasted(workspace, event) : undefined}
     />
   );
-}
-
-/** Returns the index of the guide and the manual, or undefined while the query is empty. */
-function useAnswers(query: string): AnswerIndex | 'loading' | 'failed' | undefined {
-  const [index, setIndex] = useState<AnswerIndex | 'loading' | 'failed'>('loading');
-  const typed = query.trim();
-  useEffect(() => {
-    const load = (): void => void loadAnswers().then((loaded) => setIndex(loaded ?? 'failed'));
-    const timer = typed === '' ? undefined : setTimeout(load, LOAD_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [typed]);
-  return typed === '' ? undefined : index;
 }
 
 function openTab(href: string): void {

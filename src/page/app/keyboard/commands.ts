@@ -28,7 +28,7 @@ import {
   setPresenting,
   showCentreTab,
 } from '../../store/layout.ts';
-import { openLearn } from '../../store/learn.ts';
+import { openLearn, QUESTIONS_PAGE } from '../../store/learn.ts';
 import { challengeOf, lessonStore } from '../../store/lesson/lesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openAssignmentForm, openClassTable } from '../../store/homework/openHomework.ts';
@@ -258,7 +258,7 @@ function pageCommands(workspace: Workspace, t: T): readonly Command[] {
     },
     ...(canOpenStart(workspace.session)
       ? [
-          { name: t('topbar.place_learn'), keys: 'G', run: () => openLearn() },
+          { name: t('topbar.place_learn'), keys: 'G', run: () => openLearn(QUESTIONS_PAGE) },
           { name: `${t('topbar.savedRuns')}…`, run: () => openDialog('savedRuns') },
           ...editorCommands(workspace, t),
           ...homeworkCommands(t),

@@ -12,7 +12,7 @@ import {
   setPresenting,
   showCentreTab,
 } from '../../store/layout.ts';
-import { openLearn } from '../../store/learn.ts';
+import { openLearn, QUESTIONS_PAGE } from '../../store/learn.ts';
 import { actionOfKey, FAULT_KEYS } from '../../store/faultActions.ts';
 import { hasLessonLayout, lessonStore } from '../../store/lesson/lesson.ts';
 import { contextOfKey, runFault } from '../../store/runFault.ts';
@@ -147,7 +147,7 @@ const LETTERS: Readonly<Record<string, (session: RunSession) => void>> = {
       !layoutStore.getState().isDrawingPartition &&
         offers(allowedNow(session.workspace), 'link.cut'),
     ),
-  g: (session) => canOpenStart(session) && openLearn(),
+  g: (session) => canOpenStart(session) && openLearn(QUESTIONS_PAGE),
   z: () => setPresenting(!layoutStore.getState().isPresenting),
   '.': (session) => step(session, false),
   ',': (session) => step(session, true),

@@ -6,7 +6,7 @@ import { openNewRun } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';
 import { openClassTable } from '../../store/homework/openHomework.ts';
 import { GALLERY_LINK, layoutStore, openDialog } from '../../store/layout.ts';
-import { FIRST_PAGE, openLearnAddress } from '../../store/learn.ts';
+import { openLearnAddress, QUESTIONS_PAGE } from '../../store/learn.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
@@ -55,7 +55,7 @@ async function withBareLearn(destination: Destination): Promise<Destination> {
   if (content?.kind !== 'lesson' || content.id !== 'learn') return destination;
   const lessons = await import('../../store/lesson/openAddress.ts').catch(() => null);
   if (lessons?.hasLesson(content.id) !== false) return destination;
-  return readAddress(`learn/${FIRST_PAGE}${/\?.*/.exec(content.link ?? '')?.[0] ?? ''}`);
+  return readAddress(`learn/${QUESTIONS_PAGE}${/\?.*/.exec(content.link ?? '')?.[0] ?? ''}`);
 }
 
 /** Opens the default run. If a link failed to open, its error stays visible. */

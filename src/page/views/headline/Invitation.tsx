@@ -1,27 +1,24 @@
-import { GUIDE_FOLDERS } from '../../../model/protocol/guideFolders.ts';
-import { EMBEDDING } from '../../store/embedding.ts';
+import { canOpenStart } from '../../store/layout.ts';
+import { QUESTIONS_PAGE } from '../../store/learn.ts';
 import { isClusterRun } from '../../store/run.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { useLanguage } from '../shared/labels/useLocalized.ts';
 import { useT } from '../shared/language/useT.ts';
-import { useRun } from '../../store/session/context.ts';
+import { useRun, useSession } from '../../store/session/context.ts';
 
 const LINK = '\n';
 
-/** The second line of the first screen. An embedded page and an HTML file have no link to the guide. */
+/** The second line of the first screen. A page that cannot open Learn, such as an embedded one, has no link. */
 export function Invitation() {
+  const session = useSession();
   const t = useT();
   const kind = useRun(isClusterRun) ? 'cluster' : 'shard';
-  const href = `${GUIDE_FOLDERS[useLanguage()]}/questions.html`;
   const label = t(useIsNarrow() ? 'headline.pickQuestionShort' : 'headline.pickQuestion');
-  if (EMBEDDING !== null) return t(`headline.inviteAlone_${kind}`);
+  if (!canOpenStart(session)) return t(`headline.inviteAlone_${kind}`);
   const [before, after] = t(`headline.invite_${kind}`, { link: LINK }).split(LINK);
   return (
     <>
       {before}
-      <a href={href} target="_blank">
-        {label}
-      </a>
+      <a href={`#learn/${QUESTIONS_PAGE}`}>{label}</a>
       {after}
     </>
   );

@@ -4,7 +4,7 @@ import { openRun, randomSeed } from '../../store/actions.ts';
 import { canOpenStart, openDialog, setPresenting, showSettings } from '../../store/layout.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
-import { openLearn } from '../../store/learn.ts';
+import { openLearn, QUESTIONS_PAGE } from '../../store/learn.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
@@ -106,7 +106,7 @@ function PlaceItems() {
   return (
     <>
       {canOpenStart(session) && (
-        <DropItem onSelect={() => openLearn()}>{t('topbar.place_learn')}</DropItem>
+        <DropItem onSelect={() => openLearn(QUESTIONS_PAGE)}>{t('topbar.place_learn')}</DropItem>
       )}
       {canOpenStart(session) && !isInExercise && (
         <DropItem onSelect={() => openPlace('runs')}>{t('topbar.place_runs')}</DropItem>

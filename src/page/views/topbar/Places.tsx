@@ -1,6 +1,6 @@
 import { useLayout } from '../../store/layout.ts';
 import { openPlace, PLACES, usePlace, type PlaceName } from '../../store/places.ts';
-import { openLearn } from '../../store/learn.ts';
+import { openLearn, QUESTIONS_PAGE } from '../../store/learn.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useT } from '../shared/language/useT.ts';
@@ -35,7 +35,8 @@ export function Places({ isNarrow }: { readonly isNarrow: boolean }) {
             aria-keyshortcuts={place === 'learn' ? 'G' : undefined}
             whyNot={isLive && (place === 'learn' || place === 'runs') ? t('live.noOpen') : null}
             onClick={() =>
-              place !== current && (place === 'learn' ? openLearn() : openPlace(place))
+              place !== current &&
+              (place === 'learn' ? openLearn(QUESTIONS_PAGE) : openPlace(place))
             }
           >
             <span data-name={name}>{name}</span>

@@ -29,7 +29,7 @@ export function LeaveButton() {
   };
   const onOther = (): void => {
     setAsking(false);
-    openLearn();
+    openLearn('practice');
   };
   return (
     <>

@@ -1,25 +1,22 @@
-import { useEffect, type ReactNode } from 'react';
-import type { Course } from '../../../../model/formats/lessons/Lesson.ts';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useT } from '../../shared/language/useT.ts';
-import { COURSES } from '../../../../content/lessons/courses.ts';
-import { TOPICS, type Topic } from '../../../../content/lessons/topics.ts';
-import { MANUAL_FOLDERS } from '../../../../model/protocol/guideFolders.ts';
-import { hasAssignment, openOwnAssignment } from '../../../store/homework/ownAssignment.ts';
 import { layoutStore, openDialog, useLayout } from '../../../store/layout.ts';
-import { openLearn, readLearnPage } from '../../../store/learn.ts';
+import { readLearnPage } from '../../../store/learn.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
-import { lessonProgress } from '../../../store/lesson/lessonsDone.ts';
 import { useWorkRevision } from '../../../store/work/workStatus.ts';
-import { Button } from '../../../ui/Button.tsx';
 import { Sheet } from '../../../ui/Sheet.tsx';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
 import { BackButton } from '../../shared/controls/BackButton.tsx';
 import { useLanguage, useLocalized } from '../../shared/labels/useLocalized.ts';
+import { readReturnPoint } from '../questions/leaveForAnswer.ts';
+import { Questions } from '../questions/Questions.tsx';
 import type { BuiltInRun } from './BuiltInRun.ts';
 import { ForLecturers, TopicButtons } from './ForLecturers.tsx';
 import styles from './LearnPage.module.css';
-import { findNextExercise, openExercise } from './openExercise.ts';
-import { CourseSections, GuideSection } from './Sections.tsx';
+import { findPage, listPages, OWN_PAGE, type LearnEntry } from './listPages.ts';
+import { Continue, PageList, PageSelect, Tabs } from './Navigation.tsx';
+import { CourseOffer, MythsOffer } from './Offers.tsx';
+import { CourseSections, GuideSection, PracticeSections } from './Sections.tsx';
 import type { Workspace } from '../../../store/session/session.ts';
 import { useWorkspace } from '../../../store/session/context.ts';
 
@@ -30,33 +27,26 @@ interface LearnPageProps {
   readonly children: ReactNode;
 }
 
-interface Page {
-  readonly name: string;
-  readonly title: string;
-  readonly course?: Course | undefined;
-  readonly topic?: Topic | undefined;
-}
-
-const OTHER_PAGES = ['runbooks', 'errors', 'lecturers'] as const;
-
 const close = (): void => openDialog(null);
 
-/** The list of topics, and the items of the selected one. */
+/** The tabs of Learn, and the page that its address names. */
 export function LearnPage({ listRuns, children }: LearnPageProps) {
   const workspace = useWorkspace();
   const t = useT();
-  const localize = useLocalized();
   const isNarrow = useIsNarrow();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isInLesson = useLesson(isLessonOpen);
   const wanted = useLayout(({ dialogLink }) => readLearnPage(dialogLink ?? ''));
+  const [query, setQuery] = useState(() => readReturnPoint().query);
   const runs = listRuns();
-  const pages = usePages(runs);
-  const page = pages.find(({ name }) => name === wanted) ?? pages[0];
+  const pages = listPages(runs, t, useLanguage());
+  const page = findPage(pages, wanted);
   useWorkRevision();
   useEffect(() => closeWhenRunOpens(workspace), [workspace]);
   if (page === undefined) return null;
-  const { name, title, course, topic } = page;
+  const { filter } = page;
+  const siblings = pages.filter(({ tab }) => tab === page.tab);
+  const hasList = filter === undefined && siblings.length > 1;
   return (
     <Sheet
       label={t('topbar.place_learn')}
@@ -64,52 +54,73 @@ export function LearnPage({ listRuns, children }: LearnPageProps) {
       isLarge={isPresenting && !isNarrow}
       onClose={close}
     >
-      {!isNarrow && <Navigation pages={pages} current={page} />}
-      <div className={styles.page}>
-        <div className={styles.head}>
-          <h2 className={isNarrow ? 'visually-hidden' : undefined}>{title}</h2>
-          {isNarrow && <PageSelect pages={pages} current={page} />}
-          {topic && !isNarrow && <TopicButtons topic={topic} />}
-          <BackButton onClick={close} />
-        </div>
-        <div key={name} className={styles.body}>
-          {topic && <p className={styles.note}>{localize(topic.question)}</p>}
-          {isNarrow && (
-            <div className={styles.buttons}>
-              {topic && <TopicButtons topic={topic} />}
-              <Continue />
-            </div>
-          )}
-          <CourseSections
-            lessons={course?.lessons ?? []}
-            runs={runs.filter(({ home }) => home === name)}
+      <div className={styles.bar}>
+        <Tabs pages={pages} current={page} />
+        {filter && (
+          <input
+            type="search"
+            aria-label={t('questions.ask')}
+            placeholder={t('questions.ask')}
+            value={query}
+            onChange={(event) => setQuery(event.target.value)}
           />
-          {topic && <GuideSection list="questions" anchors={topic.questions} />}
-          {name === 'runbooks' && <GuideSection list="runbooks" />}
-          {name === 'errors' && <GuideSection list="errors" />}
-          {name === 'errors' && <GuideSection list="troubleshooting" />}
-          {name === 'lecturers' && <ForLecturers />}
-        </div>
+        )}
+        {hasList && isNarrow && <PageSelect pages={siblings} current={page} />}
+        {page.tab === 'lecturers' && isNarrow && <b aria-hidden>{page.title}</b>}
+        <BackButton onClick={close} />
       </div>
+      {filter ? (
+        <Questions
+          filter={filter}
+          query={query}
+          onClearQuery={() => setQuery('')}
+          banner={<CourseOffer course={pages.find(({ name }) => name === OWN_PAGE)} />}
+        >
+          {filter === 'myths' && <MythsOffer />}
+        </Questions>
+      ) : (
+        <div className={styles.columns}>
+          {hasList && !isNarrow && <PageList pages={siblings} current={page} />}
+          <PageBody key={page.name} page={page} runs={runs} />
+        </div>
+      )}
       {children}
     </Sheet>
   );
 }
 
-function usePages(runs: readonly BuiltInRun[]): readonly Page[] {
-  const t = useT();
+interface PageBodyProps {
+  readonly page: LearnEntry;
+  readonly runs: readonly BuiltInRun[];
+}
+
+function PageBody({ page: { name, title, tab, exercises, topic }, runs }: PageBodyProps) {
   const localize = useLocalized();
-  const hasOnlyOwnRuns = runs[0]?.home === 'own' && COURSES[0]?.name !== 'own';
-  return [
-    ...(hasOnlyOwnRuns ? [{ name: 'own', title: t('topics.own') }] : []),
-    ...COURSES.map((course) => ({
-      name: course.name,
-      title: localize(course.title),
-      course,
-      topic: TOPICS.find(({ name }) => name === course.name),
-    })),
-    ...OTHER_PAGES.map((name) => ({ name, title: t(`topics.${name}`) })),
-  ];
+  const isNarrow = useIsNarrow();
+  return (
+    <div className={styles.body}>
+      <div className={styles.head}>
+        <h2 className={isNarrow ? 'visually-hidden' : undefined}>{title}</h2>
+        {topic && !isNarrow && <TopicButtons topic={topic} />}
+      </div>
+      {topic && <p className={styles.note}>{localize(topic.question)}</p>}
+      {isNarrow && tab === 'lessons' && (
+        <div className={styles.buttons}>
+          {topic && <TopicButtons topic={topic} />}
+          <Continue />
+        </div>
+      )}
+      {tab === 'lessons' && (
+        <CourseSections lessons={exercises} runs={runs.filter(({ home }) => home === name)} />
+      )}
+      {topic && <GuideSection list="questions" answers={topic.questions} />}
+      {name === 'practice' && <PracticeSections exercises={exercises} />}
+      {name === 'runbooks' && <GuideSection list="runbooks" />}
+      {name === 'errors' && <GuideSection list="errors" />}
+      {name === 'errors' && <GuideSection list="troubleshooting" />}
+      {name === 'lecturers' && <ForLecturers />}
+    </div>
+  );
 }
 
 /** A run can also be opened from outside the page, for example by dropping a file. */
@@ -117,83 +128,4 @@ function closeWhenRunOpens(workspace: Workspace): () => void {
   return workspace.onOpen(() => {
     if (layoutStore.getState().dialog === 'learn') close();
   });
-}
-
-interface NavigationProps {
-  readonly pages: readonly Page[];
-  readonly current: Page;
-}
-
-function Navigation({ pages, current }: NavigationProps) {
-  const t = useT();
-  const { done } = lessonProgress();
-  return (
-    <nav className={styles.navigation} aria-label={t('topics.topics')}>
-      <Continue />
-      {pages.map(({ name, title, course, topic }) => {
-        const { lessons = [] } = course ?? {};
-        const count = lessons.filter((lesson) => done.includes(lesson.name)).length;
-        return (
-          <button
-            key={name}
-            type="button"
-            className={styles.link}
-            aria-current={name === current.name ? 'page' : undefined}
-            data-topic={topic && true}
-            onClick={() => openLearn(name)}
-          >
-            {title}{' '}
-            {lessons.length > 1 && (
-              <small data-done={count === lessons.length}>
-                {t('topics.some', { done: count, of: lessons.length })}
-              </small>
-            )}
-          </button>
-        );
-      })}
-      <a
-        className={styles.link}
-        href={`${MANUAL_FOLDERS[useLanguage()]}/index.html`}
-        target="_blank"
-      >
-        {t('topbar.manual')}
-      </a>
-    </nav>
-  );
-}
-
-/** Replaces the list of topics on a phone. */
-function PageSelect({ pages, current }: NavigationProps) {
-  return (
-    <select
-      aria-label={useT()('topics.topics')}
-      value={current.name}
-      onChange={(event) => openLearn(event.target.value)}
-    >
-      {pages.map(({ name, title, topic }) => (
-        <option key={name} value={name}>
-          {topic ? `${TOPICS.indexOf(topic) + 1}. ${title}` : title}
-        </option>
-      ))}
-    </select>
-  );
-}
-
-function Continue() {
-  const workspace = useWorkspace();
-  const t = useT();
-  const localize = useLocalized();
-  const progress = lessonProgress();
-  const next = findNextExercise(progress);
-  const isNew = progress.done.length === 0 && progress.begun === null;
-  return (
-    <div className={styles.next}>
-      {next !== undefined && (
-        <Button look="strong" onClick={() => void openExercise(workspace, next)}>
-          {t(isNew ? 'topics.begin' : 'topics.goOn', { title: localize(next.title) })}
-        </Button>
-      )}
-      {hasAssignment() && <Button onClick={openOwnAssignment}>{t('homework.mine')}</Button>}
-    </div>
-  );
 }

@@ -11,6 +11,7 @@ import { leaveFor } from '../../dialogs/savedRuns/leaveFor.ts';
 import { Outcome } from '../../dialogs/savedRuns/Outcome.tsx';
 import { useLanguage, useLocalized } from '../../shared/labels/useLocalized.ts';
 import { MarkLabel } from '../marks/MarkLabel.tsx';
+import { addressOfAnswer } from '../questions/listQuestions.ts';
 import type { BuiltInRun } from './BuiltInRun.ts';
 import styles from './LearnPage.module.css';
 import { openExercise } from './openExercise.ts';
@@ -60,11 +61,33 @@ export function CourseSections({ lessons, runs }: CourseSectionsProps) {
   );
 }
 
-function ExerciseCard({ lesson }: { readonly lesson: Lesson }) {
+const LEVELS = ['lab', 'break', 'fix', 'design'] as const;
+
+/** The labs and challenges of all topics, by kind. */
+export function PracticeSections({ exercises }: { readonly exercises: readonly Lesson[] }) {
+  const t = useT();
+  return LEVELS.map((level) => (
+    <Section key={level} title={t(level === 'lab' ? 'topics.labs' : `challenge.level_${level}`)}>
+      {exercises
+        .filter(({ challenge }) => challenge?.level === level)
+        .map((lesson) => (
+          <ExerciseCard key={lesson.name} lesson={lesson} hasLevel={false} />
+        ))}
+    </Section>
+  ));
+}
+
+interface ExerciseCardProps {
+  readonly lesson: Lesson;
+  /** Whether the card names the kind of its challenge. */
+  readonly hasLevel?: boolean;
+}
+
+function ExerciseCard({ lesson, hasLevel = true }: ExerciseCardProps) {
   const workspace = useWorkspace();
   const t = useT();
   const title = useLocalized()(lesson.title);
-  const level = lesson.challenge?.level;
+  const level = hasLevel ? lesson.challenge?.level : undefined;
   const mark = bestMark(lesson.name);
   return (
     <Card
@@ -114,15 +137,15 @@ function Card({ title, tip, sketch, onOpen, children }: CardProps) {
 
 interface GuideSectionProps {
   readonly list: keyof (typeof GUIDE_LINKS)['en'];
-  /** The entries to show, in this order. The default is all of them. */
-  readonly anchors?: readonly string[];
+  /** The names of the answers to show, in this order. The default is every entry of the list. */
+  readonly answers?: readonly string[];
 }
 
-export function GuideSection({ list, anchors }: GuideSectionProps) {
+export function GuideSection({ list, answers }: GuideSectionProps) {
   const t = useT();
   const language = useLanguage();
   const titles = GUIDE_LINKS[language][list];
-  const addresses = anchors?.map((anchor) => `answers/${anchor}.html`) ?? Object.keys(titles);
+  const addresses = answers?.map(addressOfAnswer) ?? Object.keys(titles);
   return (
     <Section title={t(`topics.list_${list}`)}>
       {addresses.map((address) => (

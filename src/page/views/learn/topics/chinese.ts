@@ -2,6 +2,14 @@ import type { Translated } from '../../../../text/i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
+  tab_questions: '问答',
+  tab_lessons: '课程',
+  tab_practice: '动手练习',
+  tab_lecturers: '教师专区',
+  openCourse: '进入课程',
+  takeLesson: '学习这一课',
+  exercises: '实验与挑战',
+  labs: '实验',
   topics: '专题',
   topic: '专题',
   own: '本课程',
@@ -28,8 +36,7 @@ export const chinese: Translated<typeof english> = {
   list_troubleshooting: '故障排查',
   runbooks: '操作手册',
   errors: '错误与日志消息',
-  lecturers: '教师专区',
-  lecturersNote: '要进行简短的演示或布置整个专题，请打开该专题并选择“讲授本专题”。',
+  lecturersNote: '要进行简短的演示或布置整个专题，请在“课程”中打开该专题，并选择“讲授本专题”。',
   homework: '作业',
   classes: '演示一堂课',
   classesNote: '用翻页笔即可依次进入各项练习',

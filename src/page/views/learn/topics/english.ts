@@ -1,4 +1,12 @@
 export const english = {
+  tab_questions: 'Questions',
+  tab_lessons: 'Lessons',
+  tab_practice: 'Practice',
+  tab_lecturers: 'For lecturers',
+  openCourse: 'Open the course',
+  takeLesson: 'Take the lesson',
+  exercises: 'Labs and challenges',
+  labs: 'Labs',
   topics: 'Topics',
   topic: 'Topic',
   own: 'This course',
@@ -25,9 +33,8 @@ export const english = {
   list_troubleshooting: 'Troubleshooting',
   runbooks: 'Runbooks',
   errors: 'Errors and log messages',
-  lecturers: 'For lecturers',
   lecturersNote:
-    'To present a short demo or assign a whole topic, open the topic and choose “Teach this”.',
+    'To present a short demo or assign a whole topic, open the topic under “Lessons” and choose “Teach this”.',
   homework: 'Homework',
   classes: 'Present a class',
   classesNote: 'A clicker leads from each exercise to the next',
