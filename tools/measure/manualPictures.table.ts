@@ -82,7 +82,7 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   build: { opens: { faults: ['4 add shard'], atS: 12 } },
   load: { opens: HOT_KEY, act: press('Change the traffic'), shows: TESTED_REMEDY },
   failover: { opens: FAILOVER },
-  learn: { opens: '#learn/partitions', shows: '[data-topic]' },
+  learn: { opens: '#learn', shows: 'a[href*="answers/"]' },
   test: { opens: { atS: 1 }, act: testComposeFile, shows: 'table[aria-busy="false"]' },
   partition: { opens: PARTITION },
   diagnosis: {
