@@ -3,6 +3,7 @@ import { GUIDE_LINKS } from 'virtual:guide-links';
 import { GUIDE_FOLDERS } from '../../../../model/protocol/guideFolders.ts';
 import { openLearn } from '../../../store/learn.ts';
 import { useWorkspace } from '../../../store/session/context.ts';
+import { Phrases } from '../../../ui/Phrases.tsx';
 import { useLanguage } from '../../shared/labels/useLocalized.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useAnswers } from '../../shared/search/useAnswers.ts';
@@ -71,6 +72,7 @@ export function Questions({ filter, query, onClearQuery, banner, children }: Que
 
 function Cards({ names, onOpen }: { readonly names: readonly string[]; readonly onOpen: OnOpen }) {
   const language = useLanguage();
+  const titles = GUIDE_LINKS[language].questions;
   if (names.length === 0) return null;
   return (
     <ul className={styles.cards}>
@@ -78,7 +80,9 @@ function Cards({ names, onOpen }: { readonly names: readonly string[]; readonly 
         <li key={name}>
           <a href={`${GUIDE_FOLDERS[language]}/${addressOfAnswer(name)}`} onClick={onOpen}>
             <Thumbnail shapes={THUMBNAILS[name] ?? []} />
-            <span>{GUIDE_LINKS[language].questions[addressOfAnswer(name)]}</span>
+            <span>
+              <Phrases text={titles[addressOfAnswer(name)] ?? name} language={language} />
+            </span>
           </a>
         </li>
       ))}
