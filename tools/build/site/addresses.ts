@@ -3,6 +3,9 @@ import { posix } from 'node:path';
 import { GUIDE_FOLDERS } from '../../../src/model/protocol/guideFolders.ts';
 import type { SiteLanguage } from '../../../src/page/site/words.ts';
 
+/** The Markdown of each page, by its path in the project. */
+export type Documents = ReadonlyMap<string, string>;
+
 export function languageOf(source: string): SiteLanguage {
   return source.includes('/zh/') ? 'zh' : 'en';
 }

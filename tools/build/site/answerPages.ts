@@ -1,22 +1,22 @@
 /** The parts of the site that lead from one common question to others. */
 import { createElement, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { ANSWERS, type Answer } from '../../../src/content/guide/answers/answers.table.ts';
+import { ANSWERS, type CommonQuestion } from '../../../src/content/guide/answers/answers.table.ts';
 import { WORDS, type SiteLanguage } from '../../../src/page/site/words.ts';
-import { addressOf, languageOf, rootOf } from './addresses.ts';
+import { addressOf, languageOf, rootOf, type Documents } from './addresses.ts';
 import type { NavigationGroup } from './navigation.ts';
-import type { Documents } from './renderTexts.ts';
+
 import { titleOf } from './titleOf.ts';
 
 /** @returns undefined if the document is not an answer */
-export function findAnswer(source: string): Answer | undefined {
+export function findAnswer(source: string): CommonQuestion | undefined {
   return ANSWERS.find(({ name }) => source === sourceOf(name, languageOf(source)));
 }
 
 /** Lists the questions about a subject. Each link has the anchor that its answer had in earlier releases. */
 export function renderSubject(subject: string, source: string, documents: Documents): string {
   const root = rootOf(addressOf(source));
-  const itemOf = ({ name }: Answer): ReactNode => {
+  const itemOf = ({ name }: CommonQuestion): ReactNode => {
     const { text, address } = linkTo(name, languageOf(source), documents);
     return createElement(
       'li',
@@ -29,7 +29,7 @@ export function renderSubject(subject: string, source: string, documents: Docume
 }
 
 export function listRelated(
-  { related }: Answer,
+  { related }: CommonQuestion,
   language: SiteLanguage,
   documents: Documents,
 ): NavigationGroup {

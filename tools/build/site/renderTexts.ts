@@ -6,15 +6,13 @@ import { figureOf } from '../../../src/content/guide/figureOf.ts';
 import { ERROR_RUNS } from '../../../src/content/guide/errorRuns.table.ts';
 import { QUESTION_RUNS } from '../../../src/content/guide/questionRuns.table.ts';
 import { prepareCards } from '../../../src/page/site/figure/prepareCards.ts';
-import { languageOf } from './addresses.ts';
+import { languageOf, type Documents } from './addresses.ts';
 import { playFigure, type PlayedFigure } from './playFigure.ts';
 import { figuresIn, renderDocument } from './renderDocument.tsx';
 import type { Rendered } from './renderMarkdown.ts';
 import { StillHost } from './StillHost.ts';
 import { writeRunLinks } from './writeRunLinks.ts';
 
-/** The Markdown of each page, by its path in the project. */
-export type Documents = ReadonlyMap<string, string>;
 /** The path of a page's Markdown file, and the page's rendered text. */
 type PageText = readonly [string, Rendered];
 

@@ -2,19 +2,19 @@
 
 export const SUBJECTS = ['replication', 'sentinel', 'cluster', 'persistence', 'memory'] as const;
 
-export interface Answer {
+export interface CommonQuestion {
   readonly name: string;
   readonly subject: (typeof SUBJECTS)[number];
   /** The names of the questions that a reader is likely to ask next. */
   readonly related: readonly string[];
 }
 
-function answer(name: string, subject: Answer['subject'], related: string): Answer {
+function answer(name: string, subject: CommonQuestion['subject'], related: string): CommonQuestion {
   return { name, subject, related: related.split(' ') };
 }
 
 /** The most asked come first. */
-export const ANSWERS: readonly Answer[] = [
+export const ANSWERS: readonly CommonQuestion[] = [
   answer('consistency', 'replication', 'split-brain replication-lag appendfsync'),
   answer('master-crash', 'replication', 'what-is-sentinel cluster-failover old-master'),
   answer('split-brain', 'sentinel', 'limit-split-brain consistency old-master'),
