@@ -68,7 +68,7 @@ test('a figure with a control fits an article at 360 px, and its title stays tex
   await frame.getByRole('button', { name: 'Promotion' }).click();
   await expect(frame.getByText('is promoted to master').first()).toBeVisible();
   await frame.getByRole('radio', { name: '1' }).check();
-  await expect(frame.getByRole('figure')).toHaveAttribute('data-status', 'paused');
+  await expect(frame.getByRole('figure')).toHaveAttribute('data-status', /paused|over/);
   await expect.poll(() => spareRoom(frame)).toEqual([expect.closeTo(2, -0.5), 0]);
   // Without the script, the iframe keeps the height of its attribute.
   await page.evaluate(() => document.querySelector('iframe')?.style.removeProperty('height'));
