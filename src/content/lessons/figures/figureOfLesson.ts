@@ -7,7 +7,7 @@ import {
 import type { Lesson, LessonAction, Step } from '../../../model/formats/lessons/Lesson.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
-import { WHOLE_PICTURE, without } from '../editing/Outline.ts';
+import { WHOLE_PICTURE } from '../editing/Outline.ts';
 import { offersChoice } from '../LessonState.ts';
 import { exampleAction } from '../moves.ts';
 import { withPartChanges, type PartChanges } from './figureParts.ts';
@@ -49,10 +49,11 @@ export function figureOfLesson(whole: Lesson, choices: LessonFigureChoices): Sha
   if (asking === undefined || head === undefined)
     return { ...common, setting: null, lessons: [lesson] };
   const actions = [head, ...tail];
-  // A figure takes the action that solves its step. The others stay, because a later step may name a node that they add.
+  // A figure takes the action that solves its step. The others stay, because a later step may name
+  // a node that they add.
   const lessonWith = (action: LessonAction): Lesson => {
-    const marked = actions.map((one): LessonAction =>
-      one === action ? { ...one, solves: true } : without(one, 'solves'),
+    const marked = actions.map(({ solves: _solves, ...one }, at): LessonAction =>
+      actions[at] === action ? { ...one, solves: true } : one,
     );
     return {
       ...lesson,
