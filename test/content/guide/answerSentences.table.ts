@@ -193,6 +193,7 @@ export const SENTENCES: Readonly<Record<string, readonly Sentence[]>> = {
     ],
     ['names B', replied('C', 'MOVED 10778 10.0.0.2:7001')],
     ['replies ASK', replied('B', 'ASK 10778 10.0.0.3:7002')],
+    ['only one request', replied('C', 'Ada')],
   ],
   'hash-tags': [
     ['wants to store', stores('B', '')],

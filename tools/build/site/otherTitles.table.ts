@@ -14,6 +14,7 @@ export const OTHER_TITLES: Readonly<Record<string, readonly string[]>> = {
   ],
   consistency: [
     'Does an OK mean that my write is safe?',
+    'Can a write be lost after the server returned OK?',
     'Is data lost in a failover?',
     '写入返回成功后还会丢数据吗？',
     'Is Redis strongly consistent, or can it lose acknowledged writes?',

@@ -317,7 +317,7 @@ const MASTER_DISCOVERY = answerFigureWith(
         : both('the Sentinels', '哨兵的地址'),
   },
   (known) => ({
-    world: { ...MONITORED, workload: { fixedAddress: known === 'fixed' } },
+    world: { ...MONITORED, workload: known === 'fixed' ? { fixedAddress: true } : {} },
     opensAtS: 8,
     shows: ['clients'],
     steps: [

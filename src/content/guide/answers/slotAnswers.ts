@@ -105,10 +105,18 @@ const MOVED_OR_ASK = answerFigure('moved-or-ask', {
     step(
       ['ASK', 'ASK'],
       [
-        'MOVED names the owner of a slot. The owner replies ASK for a key that has just left, for one request only.',
-        'MOVED 指出槽属于谁。键刚被迁走时，槽的所有者返回 ASK，它只对这一次请求有效。',
+        'B owns the slot, but this key has left, so B replies ASK.',
+        'B 拥有这个槽，但这个键已经迁走，所以 B 返回 ASK。',
       ],
       { commands: ['B> GET {user:1}:name'], waits: { reply: 'B', like: 'ASK' } },
+    ),
+    step(
+      ['ASKING', 'ASKING'],
+      [
+        'MOVED names the owner of a slot. ASK sends only one request to the target of a migration.',
+        'MOVED 指出槽属于谁。ASK 只把这一次请求引向迁移的目标节点。',
+      ],
+      { commands: ['C> ASKING', 'C> GET {user:1}:name'], waits: { reply: 'C', like: 'Ada' } },
     ),
   ],
 });

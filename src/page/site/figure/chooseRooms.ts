@@ -19,7 +19,7 @@ const SPARE_STEPS = 1;
 /** The height that the labels of the mesh and the cards of a diagram need. */
 const DRAWING_HEIGHT_PX = { wide: 320, narrow: 380 };
 /** On a phone, the client of a migration is above its two nodes. */
-const MIGRATION_HEIGHT_PX = { wide: 300, narrow: 480 };
+const MIGRATION_HEIGHT_PX = { wide: 340, narrow: 520 };
 /** Many steps have the same shapes, also in different figures and languages. */
 const knownFits = new Map<string, boolean>();
 
