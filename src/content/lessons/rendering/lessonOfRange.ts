@@ -15,6 +15,14 @@ export interface RunRange {
   readonly toUs: number;
 }
 
+export interface RangeLesson {
+  readonly lesson: Lesson;
+  /** The time of each step. */
+  readonly stopsUs: readonly number[];
+  /** The indexes of the steps after the first one, the most important first. */
+  readonly ranking: readonly number[];
+}
+
 /** A video stops at this many of the period's moments at most, and plays through the others. */
 const MOMENTS_MAX = 8;
 /** The period's end gets no step of its own if it follows the last step this closely. */
@@ -26,11 +34,13 @@ export function lessonOfRange(
   moments: readonly Moment[],
   { fromUs, toUs }: RunRange,
   view: StepPicture,
-): Lesson {
+): RangeLesson {
   const within = moments.filter(({ atUs }) => atUs > fromUs && atUs <= toUs);
   const { main, details } = chooseMoments(within);
-  const important = new Set([...new Set([...main, ...details])].slice(0, MOMENTS_MAX));
-  const chosen = within.filter((one) => important.has(one));
+  // A short clip of a failover that loses writes must say so, even if it cannot show the promotion.
+  const first = [...main.slice(0, 1), ...main.filter(({ kind }) => kind === 'loss')];
+  const important = [...new Set([...first, ...main, ...details])].slice(0, MOMENTS_MAX);
+  const chosen = within.filter((one) => important.includes(one));
   const stopAt = (atUs: number) => {
     const moment = moments.findLast((one) => one.atUs <= atUs);
     return { moment: must(moment, 'a run begins with a moment'), atUs };
@@ -51,5 +61,10 @@ export function lessonOfRange(
     return { text: SUGGESTED_TEXT, moment: key, shows };
   });
   const branches = [packBranch({ ...run, atUs: toUs })];
-  return { ...titleOf(chosen), world: {}, branches, opensAtS: 0, steps };
+  const ranking = important.map((one) => chosen.indexOf(one) + 1);
+  return {
+    lesson: { ...titleOf(chosen), world: {}, branches, opensAtS: 0, steps },
+    stopsUs: stops.map(({ atUs }) => atUs),
+    ranking: hasEnd ? [...ranking, steps.length - 1] : ranking,
+  };
 }

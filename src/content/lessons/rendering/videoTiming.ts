@@ -3,7 +3,9 @@ import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import type { PlaybackSegment } from '../../../model/protocol/messages.ts';
 
 /** Every duration is a multiple of this, so that all frame rates give the same length. */
-const TICK_MS = 100;
+export const TICK_MS = 100;
+/** A shorter playback between two steps looks like a cut. */
+export const MOTION_MS_MIN = 1_000;
 
 export interface MovingFrame {
   readonly atUs: number;
@@ -13,6 +15,16 @@ export interface MovingFrame {
 
 export function motionMs(segments: readonly PlaybackSegment[]): number {
   return inTicks(segments.reduce((sum, { seconds }) => sum + seconds * 1_000, 0));
+}
+
+/** Changes the speed of all segments by the same factor, so that their playback takes the given time. */
+export function retimed<Segment extends PlaybackSegment>(
+  segments: readonly Segment[],
+  durationMs: number,
+): readonly Segment[] {
+  if (durationMs === motionMs(segments)) return segments;
+  const factor = durationMs / 1_000 / segments.reduce((sum, { seconds }) => sum + seconds, 0);
+  return segments.map((one) => ({ ...one, seconds: one.seconds * factor }));
 }
 
 /** Lists the frames that show the segments. Their end belongs to the step that follows. */

@@ -1,6 +1,7 @@
 /** Moves the run from frame to frame, and takes a picture of the page at each of them. */
 import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
-import { listFrames, motionMs, restMs } from '../../../content/lessons/rendering/videoTiming.ts';
+import type { Scene } from '../../../content/lessons/rendering/fitScenes.ts';
+import { listFrames, MOTION_MS_MIN, motionMs, restMs, retimed } from '../../../content/lessons/rendering/videoTiming.ts';
 import { IDLE_SEGMENT, type SlowSegment } from '../../../content/lessons/slowSegments.ts';
 import { valueOf } from '../../../content/lessons/proposal/locateSteps.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
@@ -21,8 +22,7 @@ export class LessonCamera {
   readonly #fonts: string;
   readonly #animations = new Animations();
   #atMs = 0;
-  /** The time of the playback that slides leave out, since the previous slide. */
-  #skippedMs = 0;
+  #scenesBegun = 0;
   #failure: { readonly error: unknown } | null = null;
 
   constructor(workspace: Workspace, root: HTMLElement, job: RenderJob, fonts: string) {
@@ -38,36 +38,50 @@ export class LessonCamera {
   }
 
   /** Shows the way to the next step. */
-  readonly play = async (segments: readonly SlowSegment[]): Promise<void> => {
-    const { frameMs } = this.#job;
+  readonly play = async (natural: readonly SlowSegment[]): Promise<void> => {
+    const { video } = this.#job;
+    const naturalMs = motionMs(natural);
+    const shortestMs = Math.min(naturalMs, this.#shortestMotionMs());
+    const segments = retimed(natural, this.#begin({ kind: 'motion', naturalMs, shortestMs }));
     const { nowUs } = valueOf(await this.#workspace.ask('run.attach', null));
     slowMotionStore.set(this.#workspace, { segments });
-    if (frameMs === null) this.#skippedMs += motionMs(segments);
-    else
-      for (const { atUs, speed } of listFrames(nowUs, segments, frameMs)) {
+    if (video !== null)
+      for (const { atUs, speed } of listFrames(nowUs, segments, video.frameMs)) {
         valueOf(await this.#workspace.ask('transport.seek', { atUs }));
         await this.#show(speed);
-        await this.#shoot(frameMs);
+        await this.#shoot(video.frameMs);
       }
     await this.#workspace.ask('transport.seek', { atUs: segments.at(-1)?.untilUs ?? nowUs });
   };
 
   /** Shows the present step for long enough to read it. A card that is still moving first reaches its place. */
   async rest(): Promise<void> {
-    const { frameMs } = this.#job;
+    const { video } = this.#job;
     const { state } = lessonStore.get(this.#workspace);
     slowMotionStore.set(this.#workspace, { segments: [IDLE_SEGMENT] });
     await this.#show(0);
     const texts = [...this.#root.querySelectorAll('[data-read]')].map((one) => one.textContent);
-    const endMs = this.#atMs + restMs(texts.join(' '), state !== null && isQuestionOpen(state));
-    if (frameMs !== null && this.#atMs > 0)
-      while (this.#animations.isAnyRunning() && this.#atMs + frameMs < endMs) {
-        await this.#shoot(frameMs);
+    const naturalMs = restMs(texts.join(' '), state !== null && isQuestionOpen(state));
+    const endMs = this.#atMs + this.#begin({ kind: 'rest', naturalMs, shortestMs: naturalMs });
+    if (video !== null && this.#atMs > 0)
+      while (this.#animations.isAnyRunning() && this.#atMs + video.frameMs < endMs) {
+        await this.#shoot(video.frameMs);
         await this.#show(0);
       }
     await settle(this.#workspace, () => this.#animations.finish());
-    await this.#shoot(endMs - this.#atMs + this.#skippedMs);
-    this.#skippedMs = 0;
+    await this.#shoot(endMs - this.#atMs);
+  }
+
+  /** Reports a scene, and returns its duration in this video. */
+  #begin(scene: Scene): number {
+    this.#job.onScene?.(scene);
+    return this.#job.video?.durationsMs[this.#scenesBegun++] ?? scene.naturalMs;
+  }
+
+  /** The playback into another branch has a caption of its own, which the viewer must be able to read. */
+  #shortestMotionMs(): number {
+    if (lessonStore.get(this.#workspace).state?.isOtherBranch !== true) return MOTION_MS_MIN;
+    return restMs(currentWords()('momentCaption.otherBranch'), false);
   }
 
   async #show(speed: number): Promise<void> {
@@ -85,6 +99,7 @@ export class LessonCamera {
       this.#root,
       describeSimulation(this.#workspace.session, currentWords()),
       this.#fonts,
+      this.#job.shape,
     );
     this.#atMs += durationMs;
     await this.#job.onShot({ picture, durationMs });

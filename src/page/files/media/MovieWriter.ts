@@ -10,17 +10,16 @@ export interface MovieWriter {
 export type MovieFormat = 'mp4' | 'webm' | 'gif';
 
 interface MovieRules {
-  readonly width: number;
-  readonly height: number;
+  readonly sizes: Readonly<Record<'wide' | 'square', readonly [width: number, height: number]>>;
   readonly frameMs: number;
   /** The file is built in memory, so its length is limited. */
   readonly minutesMax: number;
 }
 
-const VIDEO: MovieRules = { width: 1280, height: 720, frameMs: 50, minutesMax: 10 };
+const VIDEO: MovieRules = { sizes: { wide: [1280, 720], square: [1080, 1080] }, frameMs: 50, minutesMax: 10 };
 
 export const MOVIE_RULES: Readonly<Record<MovieFormat, MovieRules>> = {
   mp4: VIDEO,
   webm: VIDEO,
-  gif: { width: 960, height: 540, frameMs: 100, minutesMax: 3 },
+  gif: { sizes: { wide: [960, 540], square: [720, 720] }, frameMs: 100, minutesMax: 3 },
 };

@@ -18,7 +18,8 @@ const QUALITY = new Quality({ bitrate: 4_000_000, bitrateMode: 'variable' });
 const KEY_FRAME_S = 10;
 
 function findCodec(): ReturnType<typeof getFirstEncodableVideoCodec> {
-  const { width, height } = MOVIE_RULES.mp4;
+  // The square has more pixels, so an encoder that accepts it also accepts the wide size.
+  const [width, height] = MOVIE_RULES.mp4.sizes.square;
   return getFirstEncodableVideoCodec([...CODECS], { width, height, quality: QUALITY });
 }
 

@@ -5,24 +5,40 @@ import { Definitions, escaped, short, tag } from '../../../model/base/svgMarkup.
 import { paint } from './paint.ts';
 import { framed, type Picture } from './Picture.ts';
 
-const SLIDE = { width: 1280, height: 720 } as const;
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A square slide is wider than 900 px, below which the page has a phone's layout. */
+const SLIDES = {
+  wide: { width: 1280, height: 720 },
+  square: { width: 960, height: 960 },
+} as const satisfies Record<string, Size>;
+
+export type SlideShape = keyof typeof SLIDES;
+
 const FOOTER_PX = 28;
 const FOOTER_TEXT_PX = 14;
 const MARGIN_PX = 16;
+
 /** An element of this size fills a slide without being scaled. */
-export const SLIDE_CONTENT = { width: SLIDE.width, height: SLIDE.height - FOOTER_PX } as const;
+export function slideContentOf(shape: SlideShape): Size {
+  return { width: SLIDES[shape].width, height: SLIDES[shape].height - FOOTER_PX };
+}
 
 /**
- * Fits an element into a 16:9 picture above a footer. An upright element, such as a phone's screen,
- * gets a 9:16 picture.
+ * Fits an element into a slide above a footer. An upright element, such as a phone's screen, gets an
+ * upright slide.
  *
  * @param fonts the result of `embeddedFonts`
  */
-export function slideOf(element: Element, footer: string, fonts: string): Picture {
+export function slideOf(element: Element, footer: string, fonts: string, shape: SlideShape = 'wide'): Picture {
+  const slide = SLIDES[shape];
   const box = element.getBoundingClientRect();
   const isUpright = box.height > box.width;
-  const width = isUpright ? SLIDE.height : SLIDE.width;
-  const height = isUpright ? SLIDE.width : SLIDE.height;
+  const width = isUpright ? slide.height : slide.width;
+  const height = isUpright ? slide.width : slide.height;
   const room = height - FOOTER_PX;
   const scale = Math.min(width / box.width, room / box.height);
   const x = (width - box.width * scale) / 2 - box.x * scale;

@@ -27,7 +27,7 @@ const PRINT_RULES = `@page { size: 1280px 720px; margin: 0 }
 /** Shows a lesson's slides, and prints or saves them. */
 export function LessonSlides({ lesson, seed }: LessonExportProps): ReactNode {
   const t = useT();
-  const { shots, isDone, error } = useSlides(lesson, seed);
+  const { shots, isDone, error } = useSlides(lesson, seed, 'wide');
   const [at, show] = useState(0);
   const labelOf = (index: number): string => t('export.slide', { at: index + 1, of: shots.length });
   const shown = shots[at];

@@ -1,50 +1,70 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import type { RangeLesson } from '../../../../content/lessons/rendering/lessonOfRange.ts';
+import { shortenRange } from '../../../../content/lessons/rendering/shortenRange.ts';
 import { formatBytes } from '../../../../model/base/formatQuantity.ts';
+import { formatClock } from '../../../../model/base/formatTime.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { download } from '../../../files/download.ts';
 import { lessonFileName } from '../../../files/lessonFileName.ts';
-import { MOVIE_RULES, type MovieFormat } from '../../../files/media/MovieWriter.ts';
+import type { MovieFormat } from '../../../files/media/MovieWriter.ts';
 import { findVideoFormat } from '../../../files/media/videoWriter.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Segmented } from '../../../ui/Segmented.tsx';
-import { useT, type T } from '../../shared/language/useT.ts';
+import { useLanguage } from '../../shared/labels/useLocalized.ts';
+import { useT } from '../../shared/language/useT.ts';
+import { describeMovie, FORMAT_NAMES, type Choices } from './describeMovie.ts';
 import styles from './Export.module.css';
 import { Failure, MoviePlayer, PictureImage, Preview } from './Preview.tsx';
 import { useMovie } from './useMovie.ts';
 import { useSlides, type Slides } from './useSlides.ts';
+import { VideoChoices } from './VideoChoices.tsx';
 
 export interface LessonExportProps {
   readonly lesson: Lesson;
   readonly seed: number;
 }
 
-const FORMAT_NAMES: Readonly<Record<MovieFormat, string>> = {
-  mp4: 'MP4',
-  webm: 'WebM',
-  gif: 'GIF',
-};
+interface VideoFormProps extends LessonExportProps {
+  /** Undefined until the author changes a choice. */
+  readonly chosen: Choices | undefined;
+  readonly onChoose: (choices: Choices) => void;
+  /** The period of a run from which the lesson was made. Only such a lesson may lose steps. */
+  readonly period?: RangeLesson;
+}
 
 /** Makes a lesson's video or GIF. */
 export function LessonVideo({ lesson, seed }: LessonExportProps): ReactNode {
+  const [chosen, choose] = useState<Choices>();
+  return <VideoForm {...{ lesson, seed, chosen }} onChoose={choose} />;
+}
+
+export function VideoForm({ lesson, seed, period, chosen, onChoose }: VideoFormProps): ReactNode {
   const t = useT();
-  const slides = useSlides(lesson, seed);
+  const language = useLanguage();
   const [video, setVideo] = useState<MovieFormat | null>();
-  const [chosen, choose] = useState<MovieFormat>();
   useEffect(() => void findVideoFormat().then(setVideo), []);
+  const choices = chosen ?? { lengthS: null, shape: 'wide', format: video ?? 'gif' };
+  const { lengthS, shape } = choices;
+  const whole = useSlides(lesson, seed, shape);
+  const short = useMemo(() => {
+    if (period === undefined || lengthS === null || !whole.isDone) return null;
+    return shortenRange(period, whole.scenes, lengthS * 1_000, language);
+  }, [period, lengthS, whole, language]);
+  const shortSlides = useSlides(short?.lesson ?? null, seed, shape);
   if (video === undefined) return <Preview>{null}</Preview>;
-  const format = chosen ?? video ?? 'gif';
+  const slides = short === null ? whole : shortSlides;
+  const counts = { kept: short?.lesson.steps.length, all: lesson.steps.length };
   return (
     <>
-      <Movie key={`${format} ${slides.isDone}`} {...{ lesson, seed, slides, format }}>
-        {video !== null && (
-          <Segmented
-            label={t('export.format')}
-            options={[video, 'gif']}
-            value={format}
-            nameOf={(one) => FORMAT_NAMES[one]}
-            onChange={choose}
-          />
-        )}
+      <Movie
+        lesson={short?.lesson ?? lesson}
+        {...{ seed, slides, choices }}
+        note={
+          short !== null && counts.kept !== counts.all
+            ? t('export.shortened', { ...counts, length: lengthS, end: formatClock(short.endUs) })
+            : null
+        }
+      >
+        <VideoChoices choices={choices} video={video} onChange={onChoose} />
       </Movie>
       {video === null && (
         <p className={styles.note}>{t(isSecureContext ? 'export.noEncoder' : 'export.noHttps')}</p>
@@ -55,21 +75,24 @@ export function LessonVideo({ lesson, seed }: LessonExportProps): ReactNode {
 
 interface MovieProps extends LessonExportProps {
   readonly slides: Slides;
-  readonly format: MovieFormat;
-  /** The choice of the format. */
+  readonly choices: Choices;
+  /** Says what the video leaves out. */
+  readonly note: string | null;
+  /** The controls of the choices. */
   readonly children: ReactNode;
 }
 
-function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNode {
+function Movie({ lesson, seed, slides, choices, note, children }: MovieProps): ReactNode {
   const t = useT();
-  const { state, canvas, start, cancel } = useMovie(lesson, seed, format);
-  const lengthMs = slides.shots.reduce((sum, { durationMs }) => sum + durationMs, 0);
-  const isTooLong = lengthMs > MOVIE_RULES[format].minutesMax * 60_000;
+  const { shape, format } = choices;
+  const { text, durationsMs } = describeMovie(slides.scenes, slides.isDone, choices, t);
+  const { state, canvas, start, cancel } = useMovie(
+    `${format} ${shape} ${choices.lengthS} ${slides.isDone}`,
+  );
+  const lengthMs = durationsMs?.reduce((sum, ms) => sum + ms, 0);
   const error = slides.error ?? (state.phase === 'idle' ? state.error : undefined);
   const [first] = slides.shots;
-  const name = FORMAT_NAMES[format];
   const size = state.phase === 'made' ? ` · ${formatBytes(state.file.size)}` : '';
-  const facts = slides.isDone || isTooLong ? describeMovie(t, format, lengthMs, isTooLong) : null;
   return (
     <>
       <Preview>
@@ -77,6 +100,9 @@ function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNod
         <canvas ref={canvas} hidden={state.phase !== 'making' || state.doneMs === 0} />
         {state.phase === 'made' && <MoviePlayer file={state.file} />}
       </Preview>
+      <fieldset className={styles.choices} disabled={state.phase === 'making'}>
+        {children}
+      </fieldset>
       {state.phase === 'making' ? (
         <div className={styles.foot}>
           <progress aria-label={t('export.progress')} max={lengthMs} value={state.doneMs} />
@@ -85,9 +111,11 @@ function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNod
         </div>
       ) : (
         <div className={styles.foot}>
-          {children}
           {error === undefined ? (
-            <output>{facts === null ? t('export.preparing') : facts + size}</output>
+            <output>
+              {text + size}
+              {durationsMs !== null && note !== null && <div>{note}</div>}
+            </output>
           ) : (
             <Failure why={error} />
           )}
@@ -96,10 +124,14 @@ function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNod
               look="strong"
               onClick={() => download(state.file, `${lessonFileName(lesson)}.${format}`)}
             >
-              {t('export.save', { format: name })}
+              {t('export.save', { format: FORMAT_NAMES[format] })}
             </Button>
           ) : (
-            <Button look="strong" disabled={!slides.isDone || isTooLong} onClick={start}>
+            <Button
+              look="strong"
+              disabled={durationsMs === null}
+              onClick={() => durationsMs && start({ lesson, seed, shape, format, durationsMs })}
+            >
               {t(format === 'gif' ? 'export.makeGif' : 'export.makeVideo')}
             </Button>
           )}
@@ -107,10 +139,4 @@ function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNod
       )}
     </>
   );
-}
-
-function describeMovie(t: T, format: MovieFormat, lengthMs: number, isTooLong: boolean): string {
-  const { width, height, minutesMax: minutes } = MOVIE_RULES[format];
-  if (isTooLong) return t('export.tooLong', { format: FORMAT_NAMES[format], minutes });
-  return `${width}×${height} · ${(lengthMs / 1_000).toFixed(1)} s`;
 }

@@ -13,8 +13,9 @@ import { isNumberIn } from '../../../ui/isNumberIn.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { latestSummary } from '../../shared/runData/latestSummary.ts';
 import { cameraStore, currentView } from '../../timeline/camera.ts';
+import type { Choices } from './describeMovie.ts';
 import styles from './Export.module.css';
-import { LessonVideo } from './LessonVideo.tsx';
+import { VideoForm } from './LessonVideo.tsx';
 import { listRanges, RANGE_STEP_US, type NamedRange } from './listRanges.ts';
 import { Failure, Preview } from './Preview.tsx';
 import type { RunSession } from '../../../store/session/session.ts';
@@ -67,11 +68,12 @@ function typedOf({ fromUs, toUs }: RunRange): Typed {
 function RangeVideo({ run, moments, ranges, view }: Recording): ReactNode {
   const t = useT();
   const [typed, setTyped] = useState(() => typedOf(ranges[0] as RunRange));
+  const [chosen, choose] = useState<Choices>();
   const endS = (Math.ceil(run.atUs / RANGE_STEP_US) * RANGE_STEP_US) / SECOND_US;
   const fromUs = Math.round(Number(typed.fromUs) * SECOND_US);
   const toUs = Math.round(Number(typed.toUs) * SECOND_US);
   const isValid = EDGES.every((edge) => isNumberIn(typed[edge], 0, endS, 6)) && fromUs < toUs;
-  const lesson = useMemo(() => {
+  const period = useMemo(() => {
     const range = { fromUs: Math.min(fromUs, run.atUs), toUs: Math.min(toUs, run.atUs) };
     return isValid ? lessonOfRange(run, moments, range, view) : null;
   }, [run, moments, view, isValid, fromUs, toUs]);
@@ -103,12 +105,12 @@ function RangeVideo({ run, moments, ranges, view }: Recording): ReactNode {
           </label>
         ))}
       </div>
-      {lesson === null ? (
+      {period === null ? (
         <Preview>
           <p role="alert">{t('export.badRange', { end: endS })}</p>
         </Preview>
       ) : (
-        <LessonVideo lesson={lesson} seed={run.setup.seed} />
+        <VideoForm chosen={chosen} onChoose={choose} lesson={period.lesson} seed={run.setup.seed} period={period} />
       )}
     </>
   );

@@ -1,32 +1,45 @@
 import { useEffect, useState } from 'react';
+import type { Scene } from '../../../../content/lessons/rendering/fitScenes.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
+import type { SlideShape } from '../../../ui/picture/slideOf.ts';
 import { currentWords } from '../../shared/language/useT.ts';
 import { renderLesson, type Shot } from './renderLesson.ts';
 
 export interface Slides {
   readonly shots: readonly Shot[];
+  /** The scenes of the lesson's video. */
+  readonly scenes: readonly Scene[];
   readonly isDone: boolean;
   readonly error: string | null;
 }
 
-const NONE: Slides = { shots: [], isDone: false, error: null };
+interface Rendered {
+  readonly lesson: Lesson;
+  readonly shape: SlideShape;
+  readonly slides: Slides;
+}
 
-/** Renders a lesson's slides, and returns those that are ready. They also give its video's length. */
-export function useSlides(lesson: Lesson, seed: number): Slides {
-  const [made, setMade] = useState<{ readonly lesson: Lesson; readonly slides: Slides }>();
+const NONE: Slides = { shots: [], scenes: [], isDone: false, error: null };
+
+/** Renders a lesson's slides, and returns those that are ready. */
+export function useSlides(lesson: Lesson | null, seed: number, shape: SlideShape): Slides {
+  const [made, setMade] = useState<Rendered>();
   useEffect(() => {
+    if (lesson === null) return;
     const stop = new AbortController();
     let slides = NONE;
     const report = (change: Partial<Slides>): void => {
       slides = { ...slides, ...change };
-      if (!stop.signal.aborted) setMade({ lesson, slides });
+      if (!stop.signal.aborted) setMade({ lesson, shape, slides });
     };
     const onShot = (shot: Shot): void => report({ shots: [...slides.shots, shot] });
-    renderLesson({ lesson, seed, frameMs: null, onShot }, stop.signal, currentWords()).then(
+    const onScene = (scene: Scene): void => report({ scenes: [...slides.scenes, scene] });
+    const job = { lesson, seed, shape, video: null, onShot, onScene };
+    renderLesson(job, stop.signal, currentWords()).then(
       () => report({ isDone: true }),
       (error: Error) => report({ error: error.message }),
     );
     return () => stop.abort();
-  }, [lesson, seed]);
-  return made?.lesson === lesson ? made.slides : NONE;
+  }, [lesson, seed, shape]);
+  return made?.lesson === lesson && made.shape === shape ? made.slides : NONE;
 }
