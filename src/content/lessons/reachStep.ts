@@ -1,9 +1,9 @@
 /** Moves a lesson's run to a step that opens a run, has a `moment`, or is on another `branch`. */
 import type { Lesson, LessonWorld, Step } from '../../model/formats/lessons/Lesson.ts';
 import type { LessonHost } from './LessonHost.ts';
-import type { LessonRun } from './LessonRun.ts';
+import type { LessonPosition, LessonRun } from './LessonRun.ts';
 import type { LessonState } from './LessonState.ts';
-import { findTarget, isOnOtherBranch, openingOf, planWay } from './stepTarget.ts';
+import { findTarget, IDLE_US, isOnOtherBranch, LEAD_US, openingOf, planWay } from './stepTarget.ts';
 
 export type StepArrival = Pick<LessonState, 'facts' | 'moment'>;
 
@@ -41,10 +41,30 @@ export async function openAtStep(
     if (facts === null || step?.moment === undefined) return facts && { facts, moment: null };
     return reachStep(journey, step, null);
   }
+  if (!(await passIdleStart(world, step, recorded)) || !journey.isWanted()) return null;
   const target = await findTarget(host.ask, lesson, step, recorded);
   if (!target.ok || !journey.isWanted() || !(await world.goTo(target.value.place))) return null;
   const facts = await world.readFacts(target.value.moments);
   return facts && { facts, moment: target.value.moment };
+}
+
+/**
+ * Opens a run just before its first input, if a long idle period precedes that input and the step
+ * follows it. The search for the step's moment then continues from there. Otherwise the search would
+ * simulate the period a second time, and it reports no progress.
+ *
+ * @returns false if a request failed
+ */
+async function passIdleStart(
+  world: LessonRun,
+  { moment }: Step,
+  recorded: LessonPosition,
+): Promise<boolean> {
+  const firstUs = recorded.inputs[0]?.atUs ?? 0;
+  const mayPrecedeInputs =
+    moment === undefined || moment.kind === 'start' || moment.kind === 'sync';
+  if (mayPrecedeInputs || firstUs <= IDLE_US) return true;
+  return world.goTo({ ...recorded, atUs: firstUs - LEAD_US });
 }
 
 /**

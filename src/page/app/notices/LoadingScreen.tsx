@@ -19,12 +19,14 @@ export function LoadingScreen() {
 /** Shows progress when a run that opens at a later time takes a while to compute. */
 function Progress() {
   const t = useT();
-  const time = useRun(({ transport: { seeking, nowUs } }) =>
-    seeking ? formatClock(nowUs, TENTH_US) : null,
-  );
+  const { seek, nowUs } = useRun((run) => run.transport);
   return (
     <p className={styles.progress} aria-hidden>
-      {time !== null && t('app.loadingAt', { time })}
+      {seek &&
+        t('app.loadingAt', {
+          time: formatClock(nowUs, TENTH_US),
+          end: formatClock(seek.toUs, TENTH_US),
+        })}
     </p>
   );
 }

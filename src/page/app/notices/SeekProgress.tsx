@@ -1,3 +1,4 @@
+import { useStore } from 'zustand';
 import { formatClock } from '../../../model/base/formatTime.ts';
 import { useT } from '../../views/shared/language/useT.ts';
 import { useLayout } from '../../store/layout.ts';
@@ -16,6 +17,10 @@ export function SeekProgress() {
   const transport = useRun((run) =>
     run.phase === 'running' && run.transport.seeking ? run.transport : null,
   );
+  // While another run opens, the clock of the run on the screen stands still.
+  const reachedUs = useStore(session.workspace.workersRun.store, (run) =>
+    run.transport.seeking ? run.transport.nowUs : 0,
+  );
   const hasDialog = useLayout((layout) => layout.dialog !== null);
   if (transport?.seek === undefined || hasDialog) return null;
   const { fromUs, toUs } = transport.seek;
@@ -25,7 +30,7 @@ export function SeekProgress() {
       <span aria-live="polite">{text}</span>
       <progress
         aria-label={text}
-        {...(fromUs < toUs && { max: toUs - fromUs, value: transport.nowUs - fromUs })}
+        {...(fromUs < toUs && { max: toUs - fromUs, value: reachedUs - fromUs })}
       />
       {canCancelSeek(session) && (
         <Button onClick={() => cancelSeek(session)}>

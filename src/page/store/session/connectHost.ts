@@ -43,9 +43,11 @@ function routeEvents(workspace: Workspace, onReady: () => void): EventSink {
     },
     'transport.state': (transport) => {
       applyTransport(target(), transport);
-      // The run on the screen shows the progress of the one that replaces it.
+      // The run on the screen shows the progress of the one that replaces it, but keeps its own clock.
+      // The loading screen has no clock to keep.
       const { session } = workspace;
-      const { nowUs, headUs, branch } = session.state.transport;
+      const { phase, transport: shown } = session.state;
+      const { nowUs, headUs, branch } = phase === 'loading' ? transport : shown;
       if (session !== target())
         session.setState({ transport: { ...transport, nowUs, headUs, branch } });
     },

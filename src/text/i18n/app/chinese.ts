@@ -3,7 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   loading: '正在启动模拟…',
-  loadingAt: '已模拟：{{time}}',
+  loadingAt: '已模拟：{{time}}，共 {{end}}',
   loadingNote: '所有计算都在本标签页内完成，不会向外发送任何数据。',
   centre: '视图',
   moreViews: '更多视图',

@@ -1,6 +1,6 @@
 export const english = {
   loading: 'Starting the simulation…',
-  loadingAt: 'Simulated so far: {{time}}',
+  loadingAt: 'Simulated so far: {{time}} of {{end}}',
   loadingNote: 'Everything runs in this tab. Nothing is sent anywhere.',
   centre: 'Views',
   moreViews: 'More views',
