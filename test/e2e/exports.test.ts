@@ -49,7 +49,7 @@ test('slides have a page for each step and each answer, and leave the learner’
   await expect(page.getByRole('group', { name: 'Which node takes over?' })).toBeVisible();
 });
 
-test('a video has its stated size and length, can be cancelled, and does not move the run', async ({
+test('a video has the chosen length, can be cancelled, and does not move the run', async ({
   page,
 }) => {
   await ui.openAfterKill(page, 'A', 12);
@@ -57,10 +57,13 @@ test('a video has its stated size and length, can be cancelled, and does not mov
   await expect(page.getByRole('combobox', { name: t('export.period') })).toContainText(
     'Failure of A',
   );
+  await ui.shareButtonOf(page, '15 s').click();
+  expect(await ui.statedLength(page)).toBe(15);
+  await expect(page.getByText(/keeps 3 of the 7 steps/)).toBeVisible();
   await chooseRange(page, '11.8', '99');
   await expect(ui.alertOf(page)).toHaveText(t('export.badRange', { end: 12 }));
   await chooseRange(page, '11.8', '12');
-  const lengthS = await ui.statedLength(page);
+  expect(await ui.statedLength(page)).toBe(15);
   await ui.shareButtonOf(page, t('export.makeVideo')).click();
   await expect(page.getByRole('progressbar', { name: t('export.progress') })).not.toHaveAttribute(
     'value',
@@ -74,12 +77,14 @@ test('a video has its stated size and length, can be cancelled, and does not mov
   await page.locator('video').waitFor();
   await expect
     .poll(() => page.locator('video').evaluate(read))
-    .toEqual([1280, 720, expect.closeTo(lengthS)]);
+    .toEqual([1280, 720, expect.closeTo(15)]);
   await page.keyboard.press('Escape');
   expect(await ui.clockOf(page)).toBe(12);
 });
 
-test('without WebCodecs, as on a plain HTTP address, the page offers a GIF', async ({ page }) => {
+test('without WebCodecs, as on a plain HTTP address, the page offers a GIF, which can be square', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     Reflect.deleteProperty(window, 'VideoEncoder');
     Object.defineProperty(window, 'isSecureContext', { value: false });
@@ -88,7 +93,13 @@ test('without WebCodecs, as on a plain HTTP address, the page offers a GIF', asy
   await shareRunAs(page, 'video');
   await chooseRange(page, '11.95', '12');
   await expect(page.getByText(t('export.noHttps'))).toBeVisible();
+  await ui.shareButtonOf(page, t('export.square')).click();
   const lengthS = await ui.statedLength(page);
+  await page.evaluate(() => {
+    // A frame that is loaded as an image keeps its memory until a full garbage collection.
+    HTMLImageElement.prototype.decode = () =>
+      Promise.reject(new Error('a frame was loaded as an image'));
+  });
   await ui.shareButtonOf(page, t('export.makeGif')).click();
 
   const {
@@ -96,7 +107,7 @@ test('without WebCodecs, as on a plain HTTP address, the page offers a GIF', asy
     pageHeight,
     delay = [],
   } = await sharp(await ui.saveAs(page, 'GIF'), { animated: true }).metadata();
-  expect([width, pageHeight]).toEqual([960, 540]);
+  expect([width, pageHeight]).toEqual([720, 720]);
   expect(delay.reduce((sum, ms) => sum + ms, 0) / 1_000).toBeCloseTo(lengthS);
 });
 

@@ -1,7 +1,13 @@
 /** Moves the run from frame to frame, and takes a picture of the page at each of them. */
 import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
 import type { Scene } from '../../../content/lessons/rendering/fitScenes.ts';
-import { listFrames, MOTION_MS_MIN, motionMs, restMs, retimed } from '../../../content/lessons/rendering/videoTiming.ts';
+import {
+  listFrames,
+  MOTION_MS_MIN,
+  motionMs,
+  restMs,
+  retimed,
+} from '../../../content/lessons/rendering/videoTiming.ts';
 import { IDLE_SEGMENT, type SlowSegment } from '../../../content/lessons/slowSegments.ts';
 import { valueOf } from '../../../content/lessons/proposal/locateSteps.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';

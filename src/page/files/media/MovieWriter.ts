@@ -16,7 +16,11 @@ interface MovieRules {
   readonly minutesMax: number;
 }
 
-const VIDEO: MovieRules = { sizes: { wide: [1280, 720], square: [1080, 1080] }, frameMs: 50, minutesMax: 10 };
+const VIDEO: MovieRules = {
+  sizes: { wide: [1280, 720], square: [1080, 1080] },
+  frameMs: 50,
+  minutesMax: 10,
+};
 
 export const MOVIE_RULES: Readonly<Record<MovieFormat, MovieRules>> = {
   mp4: VIDEO,

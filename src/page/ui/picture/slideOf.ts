@@ -33,7 +33,12 @@ export function slideContentOf(shape: SlideShape): Size {
  *
  * @param fonts the result of `embeddedFonts`
  */
-export function slideOf(element: Element, footer: string, fonts: string, shape: SlideShape = 'wide'): Picture {
+export function slideOf(
+  element: Element,
+  footer: string,
+  fonts: string,
+  shape: SlideShape = 'wide',
+): Picture {
   const slide = SLIDES[shape];
   const box = element.getBoundingClientRect();
   const isUpright = box.height > box.width;

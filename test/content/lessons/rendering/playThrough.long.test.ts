@@ -6,6 +6,7 @@ import { lessonOfRange } from '../../../../src/content/lessons/rendering/lessonO
 import { playThrough } from '../../../../src/content/lessons/rendering/playThrough.ts';
 import { isQuestionOpen } from '../../../../src/content/lessons/withheld.ts';
 import type { Lesson } from '../../../../src/model/formats/lessons/Lesson.ts';
+import { packBranch } from '../../../../src/model/formats/lessons/recordedBranches.ts';
 import { LessonBench } from '../../../support/LessonBench.ts';
 import { recordedLesson, RUN, text } from '../../../support/recordedLesson.ts';
 
@@ -44,6 +45,30 @@ test('a scripted run is searched once for the moments of all its steps', async (
   expect(asked.filter((name) => name === 'run.moments')).toHaveLength(1);
 });
 
+test('a lesson that opens at a fault after an idle period reaches the fault before it searches', async () => {
+  const inputs = RUN.inputs.map(({ input }) => ({ atUs: 36_000_000, input }));
+  const branches = [packBranch({ ...RUN, inputs, atUs: 37_000_000 })];
+  const { host } = new LessonBench().player;
+  const asked: string[] = [];
+  const ask: typeof host.ask = (name, payload) => {
+    asked.push(name);
+    return host.ask(name, payload);
+  };
+  const lesson = recordedLesson();
+  const times: number[] = [];
+  await playThrough(
+    { ...host, ask },
+    { ...lesson, branches, steps: lesson.steps.slice(0, 1) },
+    42,
+    async ({ facts }) => void times.push(facts.summary.nowUs),
+  );
+  expect(times).toEqual([36_000_000]);
+  expect(asked.filter((name) => /^run\.(?:open|moments)$/.test(name))).toEqual([
+    'run.open',
+    'run.moments',
+  ]);
+});
+
 test('a step that the run never reaches is reported', async () => {
   const waits = { event: 'failover.won' } as const;
   const steps = [{ text: text('Calm') }, { text: text('Never'), waits }];
@@ -59,7 +84,7 @@ test('the lesson of a range begins and ends with the range, and stops at its pro
   const drawn = await fc.sample(fc.tuple(timeUs, timeUs), { seed: 1, numRuns: 4 });
   for (const [a, b] of [[0, RUN.atUs], [4_000_000, promotionUs], ...drawn] as const) {
     const range = { fromUs: Math.min(a, b), toUs: Math.max(a, b) };
-    const { states, missed } = await play(lessonOfRange(RUN, moments, range, 'overview'));
+    const { states, missed } = await play(lessonOfRange(RUN, moments, range, 'overview').lesson);
     const times = states.map(({ facts }) => facts.summary.nowUs);
     expect(missed).toBeNull();
     expect(times).toEqual(times.toSorted((x, y) => x - y));

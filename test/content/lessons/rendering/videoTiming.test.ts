@@ -4,6 +4,7 @@ import {
   listFrames,
   motionMs,
   restMs,
+  retimed,
 } from '../../../../src/content/lessons/rendering/videoTiming.ts';
 
 test('frames follow each segment at its own speed', () => {
@@ -16,6 +17,17 @@ test('frames follow each segment at its own speed', () => {
     1_000_000, 2_000_000, 3_000_000, 3_000_200,
   ]);
   expect(frames.map(({ speed }) => speed)).toEqual([10, 10, 0.002, 0.002]);
+});
+
+test('retimed segments fill their new time, and their frames report the new speed', () => {
+  const segments = retimed(
+    [
+      { untilUs: 1_000_000, seconds: 4 },
+      { untilUs: 3_000_000, seconds: 4 },
+    ],
+    1_000,
+  );
+  expect(listFrames(0, segments, 250).map(({ speed }) => speed)).toEqual([2, 2, 4, 4]);
 });
 
 test('every frame rate fills the same length, in order, and never passes the step', async () => {

@@ -60,7 +60,7 @@ export function VideoForm({ lesson, seed, period, chosen, onChoose }: VideoFormP
         {...{ seed, slides, choices }}
         note={
           short !== null && counts.kept !== counts.all
-            ? t('export.shortened', { ...counts, length: lengthS, end: formatClock(short.endUs) })
+            ? t('export.shortened', { ...counts, end: formatClock(short.endUs) })
             : null
         }
       >

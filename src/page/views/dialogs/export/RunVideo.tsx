@@ -110,7 +110,13 @@ function RangeVideo({ run, moments, ranges, view }: Recording): ReactNode {
           <p role="alert">{t('export.badRange', { end: endS })}</p>
         </Preview>
       ) : (
-        <VideoForm chosen={chosen} onChoose={choose} lesson={period.lesson} seed={run.setup.seed} period={period} />
+        <VideoForm
+          chosen={chosen}
+          onChoose={choose}
+          lesson={period.lesson}
+          seed={run.setup.seed}
+          period={period}
+        />
       )}
     </>
   );

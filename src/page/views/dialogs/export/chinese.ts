@@ -10,7 +10,7 @@ export const chinese: Translated<typeof english> = {
   shape: '画面比例',
   wide: '宽屏',
   square: '正方形',
-  shortened: '为了控制在 {{length}} s，视频保留 {{all}} 步中的 {{kept}} 步，并在 {{end}} 结束。',
+  shortened: '视频保留 {{all}} 步中的 {{kept}} 步，并在 {{end}} 结束。',
   tooShort: '视频至少需要 {{needed}} s，字幕才来得及读完。请选择 {{length}} s。',
   tooShort_natural: '视频至少需要 {{needed}} s，字幕才来得及读完。请选择自然时长。',
   makeVideo: '生成视频',
