@@ -1,4 +1,4 @@
-/** Makes the video of a lesson in the built page, as a user does. */
+/** Makes the video of a lesson or a run in the built page, as a user does. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import * as ui from '../../test/e2e/ui.ts';
@@ -51,11 +51,19 @@ export async function makeVideo(page: Page, lesson: object, isGif: boolean): Pro
   await ui.stepTextOf(page).waitFor();
   await ui.moreButton(page).click();
   await page.getByRole('menuitem', { name: 'Share' }).click();
+  return makeSharedVideo(page, isGif ? ['GIF'] : []);
+}
+
+/**
+ * @param page shows the Share dialog
+ * @param choices the labels of the buttons to press, such as `30 s`
+ */
+export async function makeSharedVideo(page: Page, choices: readonly string[]): Promise<MadeVideo> {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Video', exact: true }).click();
   const openedMs = performance.now();
-  if (isGif) await dialog.getByRole('button', { name: 'GIF', exact: true }).click();
-  const length = await dialog.getByText(/ · [\d.]+ s$/).textContent({ timeout: MAKING_MS_MAX });
+  for (const name of choices) await dialog.getByRole('button', { name, exact: true }).click();
+  const length = await dialog.getByText(/ · [\d.]+ s/).textContent({ timeout: MAKING_MS_MAX });
   const startMs = performance.now();
   await dialog.getByRole('button', { name: /^Make the/ }).click();
   const save = dialog.getByRole('button', { name: /^Save as/ });
@@ -64,7 +72,7 @@ export async function makeVideo(page: Page, lesson: object, isGif: boolean): Pro
   const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
   return {
     bytes: readFileSync(await download.path()),
-    lengthS: Number(/([\d.]+) s$/.exec(length ?? '')?.[1]),
+    lengthS: Number(/([\d.]+) s/.exec(length ?? '')?.[1]),
     preparingS: (startMs - openedMs) / 1_000,
     makingS,
   };

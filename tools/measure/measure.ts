@@ -50,7 +50,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['test [FILE…]', 'the time until Test has its results for each folder', measureTest],
   ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],
   ['lesson', "the time of a lesson's proposal, its steps and its link", measureLesson],
-  ['video [REPEATS]', 'the time and the memory that a video takes', measureVideo],
+  ['video', 'the time and the memory that a video takes', measureVideo],
   ['reactions', 'the time from a key press to its effect', measureReactions],
   ['busy [REVISION] [PART…]', "the main thread's load in each view", measureBusy],
   ['frames [NODES…]', 'the time between frames during a failover', measureFrames],

@@ -1,46 +1,69 @@
 /**
- * Measures the time and the memory that a video takes: one failover as MP4 and as GIF, the same with
- * 200 nodes, and a video that repeats the failover.
+ * Measures the time and the memory that a video takes: the run of one failover at each length, as
+ * MP4 and as GIF, and a lesson with 200 nodes.
  */
 import { readFileSync } from 'node:fs';
+import { loadavg } from 'node:os';
 import type { Page } from '@playwright/test';
+import { LENGTHS_S } from '../../src/content/lessons/rendering/fitScenes.ts';
+import { linkTo } from '../../test/e2e/linkTo.ts';
+import * as ui from '../../test/e2e/ui.ts';
 import type { Harness } from './Harness.ts';
-import { FAILOVER_LESSON, makeVideo } from './lessonVideo.ts';
+import { FAILOVER_LESSON, makeSharedVideo, makeVideo, type MadeVideo } from './lessonVideo.ts';
 import { report } from './results.ts';
 
 const SAMPLE_MS = 1_000;
+const KILL = { atUs: 4_000_000, input: { type: 'node.kill', node: 0 } } as const;
 
-export async function measureVideo(harness: Harness, [repeats = 10]: number[]): Promise<void> {
-  const { world, script, steps } = FAILOVER_LESSON;
-  const [first, ...later] = steps;
-  const again = Array.from({ length: repeats - 1 }, () => [{ ...first, again: script }, ...later]);
-  const cases = [
-    ['one failover', {}, false],
-    ['one failover, GIF', {}, true],
-    ['200 nodes', { world: { ...world, masters: 100, settled: true } }, false],
-    [`${repeats} failovers`, { steps: [...steps, ...again.flat()] }, false],
-  ] as const;
-  for (const [video, change, isGif] of cases) {
-    const page = await harness.openPage(0, await harness.newPage({ serviceWorkers: 'block' }));
-    let peakMb = 0;
-    const sample = async (): Promise<void> =>
-      void (peakMb = Math.max(peakMb, await memoryMb(page)));
-    const timer = setInterval(() => void sample().catch(() => {}), SAMPLE_MS).unref();
-    const { bytes, ...times } = await makeVideo(page, { ...FAILOVER_LESSON, ...change }, isGif);
-    clearInterval(timer);
-    const ratio = times.makingS / times.lengthS;
-    report({ video, ...times, ratio, bytes: bytes.length, peakMb });
-    await page.context().close();
-  }
+export async function measureVideo(harness: Harness): Promise<void> {
+  const link = `${await harness.url()}#${linkTo({ scenario: 'three', inputs: [KILL] }, 12)}`;
+  for (const format of ['MP4', 'GIF'])
+    for (const lengthS of LENGTHS_S)
+      await measureOne(harness, `6 nodes, ${format}`, async (page) => {
+        await page.goto(link);
+        await ui.firstNodeOf(page).waitFor();
+        await ui.shareButton(page).click();
+        return makeSharedVideo(page, [format, `${lengthS} s`]);
+      });
+  const world = { ...FAILOVER_LESSON.world, masters: 100, settled: true };
+  await measureOne(harness, '200 nodes, MP4', async (page) =>
+    makeVideo(await harness.openPage(0, page), { ...FAILOVER_LESSON, world }, false),
+  );
 }
 
-/** Returns the resident memory of the browser's largest process. It needs Linux. */
-async function memoryMb(page: Page): Promise<number> {
+async function measureOne(
+  harness: Harness,
+  video: string,
+  make: (page: Page) => Promise<MadeVideo>,
+): Promise<void> {
+  const page = await harness.newPage({ serviceWorkers: 'block' });
+  let peakMb = 0;
+  const sample = async (): Promise<void> => {
+    const { memoryMb } = await readLargestProcess(page);
+    peakMb = Math.max(peakMb, memoryMb);
+  };
+  const timer = setInterval(() => void sample().catch(() => {}), SAMPLE_MS).unref();
+  const { bytes, ...times } = await make(page);
+  clearInterval(timer);
+  const { cpuS } = await readLargestProcess(page);
+  report({ video, ...times, cpuS, bytes: bytes.length, peakMb, load: loadavg()[0] });
+  await page.context().close();
+}
+
+interface ProcessUse {
+  readonly memoryMb: number;
+  /** The CPU time since the process started. Other programs affect it less than the elapsed time. */
+  readonly cpuS: number;
+}
+
+/** Describes the browser's process with the most resident memory. It needs Linux. */
+async function readLargestProcess(page: Page): Promise<ProcessUse> {
   const session = await page.context().browser()?.newBrowserCDPSession();
   const { processInfo = [] } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
   await session?.detach();
-  const sizesKb = processInfo.map(({ id }) =>
-    Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1]),
-  );
-  return Math.round(Math.max(...sizesKb) / 1_024);
+  const uses = processInfo.map(({ id, cpuTime }) => {
+    const sizeKb = Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1]);
+    return { memoryMb: Math.round(sizeKb / 1_024), cpuS: cpuTime };
+  });
+  return uses.reduce((largest, one) => (one.memoryMb > largest.memoryMb ? one : largest));
 }
