@@ -1,6 +1,6 @@
 /** A lesson that begins after a long idle period shows how far its simulation has come. */
 import { expect } from '@playwright/test';
-import { unwrapOrThrow } from '../../src/model/base/Result.ts';
+import { unwrapOrThrow } from '../../src/model/formats/InputError.ts';
 import { encodeLessonLink } from '../../src/model/formats/lessons/lessonLink.ts';
 import { packBranch } from '../../src/model/formats/lessons/recordedBranches.ts';
 import { streamCodec } from '../../src/model/formats/runs/streamCodec.ts';
