@@ -108,7 +108,7 @@ export class PicturePainter {
     if (look['dominant-baseline'] === 'central') context.textBaseline = 'middle';
     const measuredPx = context.measureText(text).width;
     const widthPx = Number(attributes['textLength'] ?? measuredPx);
-    const gaps = [...text].length - 1;
+    const gaps = Array.from(text).length - 1;
     if (gaps > 0) context.letterSpacing = `${((widthPx - measuredPx) / gaps).toFixed(2)}px`;
     const [left, top] = boxOf(attributes, viewport);
     const anchoredPx = widthPx * (ANCHORS[look['text-anchor'] ?? ''] ?? 0);
