@@ -79,7 +79,7 @@ test.describe(() => {
 
   test('a long seek shows its progress, and Escape or a tap cancels it', async ({ page }) => {
     await openHeavyRun(page);
-    const seek = page.getByTestId('seek');
+    const seek = ui.seekProgressOf(page);
     const button = seek.getByRole('button', { name: t('topbar.cancelSeek') });
     for (const cancel of [() => page.keyboard.press('Escape'), () => button.tap()]) {
       // This seek would take far longer than the test's timeout.

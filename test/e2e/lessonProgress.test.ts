@@ -25,7 +25,7 @@ test('a lesson’s link shows its progress through an idle hour, in a new and in
   await page.goto('about:blank');
   await ui.openCluster(page);
   await page.evaluate((hash) => void (location.hash = hash), link);
-  const progress = page.getByTestId('seek').getByRole('progressbar');
+  const progress = ui.seekProgressOf(page).getByRole('progressbar');
   // The run on the screen stands at 4 s.
   await expect
     .poll(async () => Number(await progress.getAttribute('value')))

@@ -6,22 +6,18 @@ import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import type { Page } from '@playwright/test';
 import { LENGTHS_S } from '../../src/content/lessons/rendering/fitScenes.ts';
-import { linkTo } from '../../test/e2e/linkTo.ts';
 import * as ui from '../../test/e2e/ui.ts';
 import type { Harness } from './Harness.ts';
 import { FAILOVER_LESSON, makeSharedVideo, makeVideo, type MadeVideo } from './lessonVideo.ts';
 import { report } from './results.ts';
 
 const SAMPLE_MS = 1_000;
-const KILL = { atUs: 4_000_000, input: { type: 'node.kill', node: 0 } } as const;
 
 export async function measureVideo(harness: Harness): Promise<void> {
-  const link = `${await harness.url()}#${linkTo({ scenario: 'three', inputs: [KILL] }, 12)}`;
   for (const format of ['MP4', 'GIF'])
     for (const lengthS of LENGTHS_S)
       await measureOne(harness, `6 nodes, ${format}`, async (page) => {
-        await page.goto(link);
-        await ui.firstNodeOf(page).waitFor();
+        await ui.openAfterKill(page, 'A', 12);
         await ui.shareButton(page).click();
         return makeSharedVideo(page, [format, `${lengthS} s`]);
       });
@@ -36,7 +32,7 @@ async function measureOne(
   video: string,
   make: (page: Page) => Promise<MadeVideo>,
 ): Promise<void> {
-  const page = await harness.newPage({ serviceWorkers: 'block' });
+  const page = await harness.newPage({ baseURL: await harness.url(), serviceWorkers: 'block' });
   let peakMb = 0;
   const sample = async (): Promise<void> => {
     const { memoryMb } = await readLargestProcess(page);

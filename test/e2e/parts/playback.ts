@@ -8,6 +8,7 @@ import { firstNodeOf, meshOf } from './picture.ts';
 export const clockLabelOf = byTestId('clock');
 export const presenterMenuButton = byRole('button', t('topbar.presenterMenu'));
 export const playerOf = byTestId('player');
+export const seekProgressOf = byTestId('seek');
 export const runNameOf = byTestId('run-name');
 export const anyPlayButton = byRole('button', /^Play(?! page)/);
 export const pauseButton = byExactName('button', 'Pause');

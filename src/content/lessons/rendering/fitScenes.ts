@@ -2,7 +2,7 @@
 import { TICK_MS } from './videoTiming.ts';
 
 /** A part of a video: a rest on a step's caption, or the playback between two steps. */
-export interface Scene {
+export interface VideoScene {
   readonly kind: 'rest' | 'motion';
   readonly naturalMs: number;
   /** The shortest time in which a viewer can still follow the scene. */
@@ -12,11 +12,11 @@ export interface Scene {
 /** The lengths that an author can choose besides the natural one. */
 export const LENGTHS_S = [15, 30, 60] as const;
 
-export function naturalLengthMs(scenes: readonly Scene[]): number {
+export function naturalLengthMs(scenes: readonly VideoScene[]): number {
   return scenes.reduce((sum, { naturalMs }) => sum + naturalMs, 0);
 }
 
-export function shortestLengthMs(scenes: readonly Scene[]): number {
+export function shortestLengthMs(scenes: readonly VideoScene[]): number {
   return scenes.reduce((sum, { shortestMs }) => sum + shortestMs, 0);
 }
 
@@ -25,7 +25,10 @@ export function shortestLengthMs(scenes: readonly Scene[]): number {
  *
  * @returns the duration of each scene, or null if the scenes do not fit
  */
-export function fitScenes(scenes: readonly Scene[], lengthMs: number): readonly number[] | null {
+export function fitScenes(
+  scenes: readonly VideoScene[],
+  lengthMs: number,
+): readonly number[] | null {
   if (lengthMs < shortestLengthMs(scenes)) return null;
   const isLonger = lengthMs >= naturalLengthMs(scenes);
   const parts = scenes.map(({ kind, naturalMs, shortestMs }) =>

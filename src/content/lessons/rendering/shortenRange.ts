@@ -1,7 +1,7 @@
 /** Shortens the video of a run by leaving out its least important steps. */
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
-import { shortestLengthMs, type Scene } from './fitScenes.ts';
+import { shortestLengthMs, type VideoScene } from './fitScenes.ts';
 import type { RangeLesson } from './lessonOfRange.ts';
 import { MOTION_MS_MIN, restMs } from './videoTiming.ts';
 
@@ -20,7 +20,7 @@ export interface ShortenedRange {
  */
 export function shortenRange(
   { lesson, stopsUs, ranking }: RangeLesson,
-  scenes: readonly Scene[],
+  scenes: readonly VideoScene[],
   lengthMs: number,
   language: keyof LocalizedText,
 ): ShortenedRange | null {

@@ -1,6 +1,6 @@
 /** Moves the run from frame to frame, and takes a picture of the page at each of them. */
 import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
-import type { Scene } from '../../../content/lessons/rendering/fitScenes.ts';
+import type { VideoScene } from '../../../content/lessons/rendering/fitScenes.ts';
 import {
   listFrames,
   MOTION_MS_MIN,
@@ -79,7 +79,7 @@ export class LessonCamera {
   }
 
   /** Reports a scene, and returns its duration in this video. */
-  #begin(scene: Scene): number {
+  #begin(scene: VideoScene): number {
     this.#job.onScene?.(scene);
     return this.#job.video?.durationsMs[this.#scenesBegun++] ?? scene.naturalMs;
   }

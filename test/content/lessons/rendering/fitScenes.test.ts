@@ -5,7 +5,7 @@ import {
   LENGTHS_S,
   naturalLengthMs,
   shortestLengthMs,
-  type Scene,
+  type VideoScene,
 } from '../../../../src/content/lessons/rendering/fitScenes.ts';
 import { motion, rest } from '../../../support/scenes.ts';
 
@@ -21,7 +21,7 @@ test('fitted scenes have exactly the chosen length, in whole frames, and no capt
   const steps = fc.array(fc.tuple(timeMs, timeMs), { maxLength: 8 });
   const check = fc.property(steps, fc.constantFrom(...LENGTHS_S), (drawn, lengthS) => {
     const later = drawn.flatMap(([wayMs, readingMs]) => [motion(wayMs), rest(2_000 + readingMs)]);
-    const scenes: Scene[] = [rest(2_000), ...later];
+    const scenes: VideoScene[] = [rest(2_000), ...later];
     const natural = scenes.map(({ naturalMs }) => naturalMs);
     expect(fitScenes(scenes, naturalLengthMs(scenes))).toEqual(natural);
     const lengthMs = Math.max(lengthS * 1_000, shortestLengthMs(scenes));

@@ -11,7 +11,7 @@ import { findVideoFormat } from '../../../files/media/videoWriter.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useLanguage } from '../../shared/labels/useLocalized.ts';
 import { useT } from '../../shared/language/useT.ts';
-import { describeMovie, FORMAT_NAMES, type Choices } from './describeMovie.ts';
+import { describeMovie, FORMAT_NAMES, type MovieChoices } from './describeMovie.ts';
 import styles from './Export.module.css';
 import { Failure, MoviePlayer, PictureImage, Preview } from './Preview.tsx';
 import { useMovie } from './useMovie.ts';
@@ -25,15 +25,15 @@ export interface LessonExportProps {
 
 interface VideoFormProps extends LessonExportProps {
   /** Undefined until the author changes a choice. */
-  readonly chosen: Choices | undefined;
-  readonly onChoose: (choices: Choices) => void;
+  readonly chosen: MovieChoices | undefined;
+  readonly onChoose: (choices: MovieChoices) => void;
   /** The period of a run from which the lesson was made. Only such a lesson may lose steps. */
   readonly period?: RangeLesson;
 }
 
 /** Makes a lesson's video or GIF. */
 export function LessonVideo({ lesson, seed }: LessonExportProps): ReactNode {
-  const [chosen, choose] = useState<Choices>();
+  const [chosen, choose] = useState<MovieChoices>();
   return <VideoForm {...{ lesson, seed, chosen }} onChoose={choose} />;
 }
 
@@ -75,7 +75,7 @@ export function VideoForm({ lesson, seed, period, chosen, onChoose }: VideoFormP
 
 interface MovieProps extends LessonExportProps {
   readonly slides: Slides;
-  readonly choices: Choices;
+  readonly choices: MovieChoices;
   /** Says what the video leaves out. */
   readonly note: string | null;
   /** The controls of the choices. */

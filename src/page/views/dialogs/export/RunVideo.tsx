@@ -13,7 +13,7 @@ import { isNumberIn } from '../../../ui/isNumberIn.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { latestSummary } from '../../shared/runData/latestSummary.ts';
 import { cameraStore, currentView } from '../../timeline/camera.ts';
-import type { Choices } from './describeMovie.ts';
+import type { MovieChoices } from './describeMovie.ts';
 import styles from './Export.module.css';
 import { VideoForm } from './LessonVideo.tsx';
 import { listRanges, RANGE_STEP_US, type NamedRange } from './listRanges.ts';
@@ -68,7 +68,7 @@ function typedOf({ fromUs, toUs }: RunRange): Typed {
 function RangeVideo({ run, moments, ranges, view }: Recording): ReactNode {
   const t = useT();
   const [typed, setTyped] = useState(() => typedOf(ranges[0] as RunRange));
-  const [chosen, choose] = useState<Choices>();
+  const [chosen, choose] = useState<MovieChoices>();
   const endS = (Math.ceil(run.atUs / RANGE_STEP_US) * RANGE_STEP_US) / SECOND_US;
   const fromUs = Math.round(Number(typed.fromUs) * SECOND_US);
   const toUs = Math.round(Number(typed.toUs) * SECOND_US);

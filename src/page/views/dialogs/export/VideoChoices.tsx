@@ -4,13 +4,13 @@ import type { MovieFormat } from '../../../files/media/MovieWriter.ts';
 import type { SlideShape } from '../../../ui/picture/slideOf.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { useT } from '../../shared/language/useT.ts';
-import { FORMAT_NAMES, type Choices } from './describeMovie.ts';
+import { FORMAT_NAMES, type MovieChoices } from './describeMovie.ts';
 
 interface VideoChoicesProps {
-  readonly choices: Choices;
+  readonly choices: MovieChoices;
   /** The format of the browser's video encoder, if it has one. */
   readonly video: MovieFormat | null;
-  readonly onChange: (choices: Choices) => void;
+  readonly onChange: (choices: MovieChoices) => void;
 }
 
 const NATURAL = 'natural';

@@ -3,7 +3,7 @@ import {
   LENGTHS_S,
   naturalLengthMs,
   shortestLengthMs,
-  type Scene,
+  type VideoScene,
 } from '../../../../content/lessons/rendering/fitScenes.ts';
 import { MOVIE_RULES, type MovieFormat } from '../../../files/media/MovieWriter.ts';
 import type { SlideShape } from '../../../ui/picture/slideOf.ts';
@@ -15,7 +15,7 @@ export const FORMAT_NAMES: Readonly<Record<MovieFormat, string>> = {
   gif: 'GIF',
 };
 
-export interface Choices {
+export interface MovieChoices {
   /** Null for the natural length. */
   readonly lengthS: number | null;
   readonly shape: SlideShape;
@@ -31,9 +31,9 @@ interface MovieDescription {
 
 /** @param isComplete false while further scenes are being prepared */
 export function describeMovie(
-  scenes: readonly Scene[],
+  scenes: readonly VideoScene[],
   isComplete: boolean,
-  { lengthS, shape, format }: Choices,
+  { lengthS, shape, format }: MovieChoices,
   t: T,
 ): MovieDescription {
   const { sizes, minutesMax: minutes } = MOVIE_RULES[format];

@@ -2,7 +2,7 @@
  * Renders a lesson in a hidden copy of the page, which has the size of a slide and a worker of its own.
  * The pictures therefore do not depend on the window, and the user's run and progress do not change.
  */
-import type { Scene } from '../../../../content/lessons/rendering/fitScenes.ts';
+import type { VideoScene } from '../../../../content/lessons/rendering/fitScenes.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { settingsStore, type SettingsState } from '../../../store/settings.ts';
 import { RENDERER_PARAMETER } from '../../../store/time/rendering.ts';
@@ -28,7 +28,7 @@ export interface RenderJob {
   readonly shape: SlideShape;
   /** Null for slides, which leave out the playback between the steps. */
   readonly video: VideoTiming | null;
-  readonly onScene?: (scene: Scene) => void;
+  readonly onScene?: (scene: VideoScene) => void;
   readonly onShot: (shot: Shot) => Promise<void> | void;
 }
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Scene } from '../../../../content/lessons/rendering/fitScenes.ts';
+import type { VideoScene } from '../../../../content/lessons/rendering/fitScenes.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import type { SlideShape } from '../../../ui/picture/slideOf.ts';
 import { currentWords } from '../../shared/language/useT.ts';
@@ -8,7 +8,7 @@ import { renderLesson, type Shot } from './renderLesson.ts';
 export interface Slides {
   readonly shots: readonly Shot[];
   /** The scenes of the lesson's video. */
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly VideoScene[];
   readonly isDone: boolean;
   readonly error: string | null;
 }
@@ -33,7 +33,7 @@ export function useSlides(lesson: Lesson | null, seed: number, shape: SlideShape
       if (!stop.signal.aborted) setMade({ lesson, shape, slides });
     };
     const onShot = (shot: Shot): void => report({ shots: [...slides.shots, shot] });
-    const onScene = (scene: Scene): void => report({ scenes: [...slides.scenes, scene] });
+    const onScene = (scene: VideoScene): void => report({ scenes: [...slides.scenes, scene] });
     const job = { lesson, seed, shape, video: null, onShot, onScene };
     renderLesson(job, stop.signal, currentWords()).then(
       () => report({ isDone: true }),

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import {
   describeMovie,
-  type Choices,
+  type MovieChoices,
 } from '../../../../../src/page/views/dialogs/export/describeMovie.ts';
 import { currentWords } from '../../../../../src/page/views/shared/language/useT.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
@@ -9,7 +9,7 @@ import { motion, rest } from '../../../../support/scenes.ts';
 
 beforeAll(startWords);
 
-function describeLesson(readingMs: number, choices: Partial<Choices>, wayMs = 12_000) {
+function describeLesson(readingMs: number, choices: Partial<MovieChoices>, wayMs = 12_000) {
   const all = { lengthS: null, shape: 'wide', format: 'mp4', ...choices } as const;
   return describeMovie([rest(readingMs), motion(wayMs), rest(2_000)], true, all, currentWords());
 }
