@@ -33,6 +33,7 @@ async function measureOne(
   make: (page: Page) => Promise<MadeVideo>,
 ): Promise<void> {
   const page = await harness.newPage({ baseURL: await harness.url(), serviceWorkers: 'block' });
+  page.setDefaultTimeout(300_000);
   let peakMb = 0;
   const sample = async (): Promise<void> => {
     const { memoryMb } = await readLargestProcess(page);
