@@ -10,6 +10,7 @@ import { canvasFontOf, loadCanvasFonts } from './canvasFonts.ts';
 import { parseMarkup, type MarkupAttributes, type MarkupElement } from './parseMarkup.ts';
 import {
   boxOf,
+  clipPathOf,
   enterViewport,
   matrixOf,
   numbersOf,
@@ -21,6 +22,8 @@ import {
 const SHAPES = new Set(['path', 'rect', 'circle', 'ellipse', 'line', 'polyline', 'polygon']);
 const HIDDEN = new Set(['title', 'style', 'defs', 'clipPath', 'pattern']);
 const SUPPORTED = new Set([...SHAPES, ...HIDDEN, 'svg', 'g', 'text', 'image']);
+/** A distance beyond every edge of a picture. */
+const FAR_PX = 10_000;
 const HREF = 'xlink:href';
 /** The share of a text's width that lies left of its x. */
 const ANCHORS: Readonly<Record<string, number>> = { middle: 0.5, end: 1 };
@@ -79,7 +82,7 @@ export class PicturePainter {
       context.transform(a, b, c, d, e, f);
     }
     const clip = this.#definitions.get(attributes['clip-path'])?.children[0];
-    if (clip) context.clip(pathOf(clip, viewport), ruleOf(clip.attributes['clip-rule']));
+    if (clip) context.clip(clipPathOf(clip, viewport), ruleOf(clip.attributes['clip-rule']));
     const image = this.#images.get(attributes[HREF]);
     if (image) context.drawImage(image, ...boxOf(attributes, viewport));
     else if (name === 'text') this.#text(element, look, viewport);
@@ -92,7 +95,10 @@ export class PicturePainter {
   #shape(path: Path2D, look: MarkupAttributes): void {
     const context = this.#context;
     const fill = (): void => context.fill(path, ruleOf(look['fill-rule']));
+    const isOneTint = context.globalAlpha < 1 && look['fill'] === look['stroke'];
     this.#paint(look, fill, () => {
+      // A translucent stroke would darken the fill beneath its inner half.
+      if (isOneTint) context.clip(outsideOf(path), 'evenodd');
       if (look['vector-effect'] !== 'non-scaling-stroke') return context.stroke(path);
       const placed = new Path2D();
       placed.addPath(path, context.getTransform());
@@ -159,6 +165,12 @@ function applyLineStyle(context: CanvasRenderingContext2D, look: MarkupAttribute
   context.lineJoin = (look['stroke-linejoin'] ?? 'miter') as CanvasLineJoin;
   context.lineDashOffset = Number(look['stroke-dashoffset'] ?? 0);
   context.setLineDash(numbersOf(look['stroke-dasharray']));
+}
+
+function outsideOf(path: Path2D): Path2D {
+  const outside = new Path2D(path);
+  outside.rect(-FAR_PX, -FAR_PX, 2 * FAR_PX, 2 * FAR_PX);
+  return outside;
 }
 
 function ruleOf(rule: string | undefined): CanvasFillRule {

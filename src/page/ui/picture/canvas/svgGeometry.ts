@@ -50,6 +50,13 @@ export function pathOf({ name, attributes }: MarkupElement, viewport: Viewport):
   return path;
 }
 
+/** Returns the shape of a `clipPath`, which may have a transform of its own. */
+export function clipPathOf(shape: MarkupElement, viewport: Viewport): Path2D {
+  const path = new Path2D();
+  path.addPath(pathOf(shape, viewport), matrixOf(shape.attributes['transform']));
+  return path;
+}
+
 /** Reads a `transform` attribute. `DOMMatrix` itself reads only the syntax of CSS. */
 export function matrixOf(transform = ''): DOMMatrix {
   const matrix = new DOMMatrix();
