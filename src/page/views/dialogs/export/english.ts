@@ -2,6 +2,16 @@ export const english = {
   preview: 'Preview',
   preparing: 'Preparing…',
   format: 'Format',
+  length: 'Length',
+  naturalLength: 'Natural',
+  shape: 'Aspect ratio',
+  wide: 'Wide',
+  square: 'Square',
+  shortened: 'The video keeps {{kept}} of the {{all}} steps, and ends at {{end}}.',
+  tooShort:
+    'The video needs at least {{needed}} s to keep its captions readable. Choose {{length}} s.',
+  tooShort_natural:
+    'The video needs at least {{needed}} s to keep its captions readable. Choose the natural length.',
   makeVideo: 'Make the video',
   makeGif: 'Make the GIF',
   progress: 'Progress',
