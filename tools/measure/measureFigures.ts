@@ -14,23 +14,22 @@ import { readLoading, throttle } from './measureGuide.ts';
 
 const NAMES = ANSWERS.slice(0, 10).map(({ name }) => name);
 const RUNNING = 'figure[data-status]';
-/** A figure ends its present step's pause within this time after it has left the view. */
-const SETTLE_MS = 3_000;
+/** The browser collects the garbage of the figures' start within this time. */
+const SETTLE_MS = 20_000;
 const IDLE_MS = 5_000;
 
 export async function measureFigures(harness: Harness): Promise<void> {
-  const urls = await Promise.all(
-    NAMES.map(async (name) => `${await harness.url()}guide/answers/${name}.html`),
-  );
+  const site = await harness.url();
+  const urls = NAMES.map((name) => `${site}guide/answers/${name}.html`);
   for (const url of urls) {
     const page = await harness.newPage();
     await throttle(page);
     await page.goto(url);
     await page.locator(RUNNING).waitFor();
     const runningMs = Math.round(await page.evaluate(() => performance.now()));
+    const { textMs: stillMs, layoutShift } = await page.evaluate(readLoading);
     await page.locator('figure[data-status="over"]').waitFor({ timeout: 60_000 });
     const playedMs = Math.round(await page.evaluate(() => performance.now())) - runningMs;
-    const { textMs: stillMs, layoutShift } = await page.evaluate(readLoading);
     console.log(JSON.stringify({ url, stillMs, runningMs, playedMs, layoutShift }));
     await page.close();
   }

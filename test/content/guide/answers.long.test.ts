@@ -6,7 +6,7 @@ import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
 import { playFigure } from '../../../tools/build/site/playFigure.ts';
 import { StillHost } from '../../../tools/build/site/StillHost.ts';
 import { SENTENCES } from './answerSentences.table.ts';
-import { expectDrawable } from './expectDrawable.ts';
+import { listDrawingFaults } from './listDrawingFaults.ts';
 
 describe.each(ANSWER_FIGURES)('the figure $name', (figure) => {
   const sentences = SENTENCES[figure.name.replace('answer-', '')] ?? [];
@@ -35,5 +35,7 @@ describe.each(ANSWER_FIGURES)('the figure $name', (figure) => {
     expect([...problems, ...unused]).toEqual([]);
   });
 
-  test('can be drawn at every step and with every value', () => expectDrawable(figure, plays));
+  test('can be drawn at every step and with every value', () => {
+    expect(listDrawingFaults(figure, plays)).toEqual([]);
+  });
 });

@@ -13,7 +13,7 @@ import { prepareCards } from '../../../src/page/site/figure/prepareCards.ts';
 import { localRun } from '../../../tools/build/site/localRun.ts';
 import type { PlayedStep } from '../../../src/page/site/figure/playSteps.ts';
 import { playFigure } from '../../../tools/build/site/playFigure.ts';
-import { expectDrawable } from './expectDrawable.ts';
+import { listDrawingFaults } from './listDrawingFaults.ts';
 import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';
 import { testQuickUse } from './testQuickUse.ts';
@@ -61,8 +61,9 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
       expect(measure(plays.get(initial) ?? [], inputs)).toEqual(value);
     });
 
-    test('can be drawn at every step and with every value', () =>
-      expectDrawable(figure, [...plays.values()]));
+    test('can be drawn at every step and with every value', () => {
+      expect(listDrawingFaults(figure, [...plays.values()])).toEqual([]);
+    });
 
     test('links the playground to the same state', async () => {
       const { state, facts } = (plays.get(initial) ?? []).at(-1) as PlayedStep;

@@ -140,7 +140,9 @@ export class FigureRun {
     const isCurrent = (): boolean => player === this.#player;
     const player: LessonPlayer = new LessonPlayer(this.#hostOf(isCurrent));
     const { lessons } = this.figure;
-    const fail = (): void => void (isCurrent() && this.#set({ status: 'failed' }));
+    const fail = (): void => {
+      if (isCurrent()) this.#set({ status: 'failed' });
+    };
     this.#player = player;
     this.#set({ status: 'opening', value });
     await player
