@@ -15,7 +15,7 @@ import { readLoading, throttle } from './measureGuide.ts';
 const NAMES = ANSWERS.slice(0, 10).map(({ name }) => name);
 const RUNNING = 'figure[data-status]';
 /** The browser collects the garbage of the figures' start within this time. */
-const SETTLE_MS = 20_000;
+const SETTLE_MS = 35_000;
 const IDLE_MS = 5_000;
 
 export async function measureFigures(harness: Harness): Promise<void> {

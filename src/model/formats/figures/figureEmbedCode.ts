@@ -4,6 +4,8 @@ import { escaped } from '../../base/svgMarkup.ts';
 
 /** The page that plays a figure's link. Each language's folder of the guide has one. */
 export const FIGURE_PAGE = 'figure.html';
+/** With this query, that page simulates every value of the figure's setting before it reports its height. */
+export const PREVIEW_QUERY = '?preview';
 
 /** The widths of an article on a desktop and on a small phone. */
 export const FIGURE_WIDTHS_PX = { wide: 700, narrow: 360 } as const;

@@ -1,4 +1,4 @@
-/** Steps through a shared figure with each of its values, so that it can keep one size throughout. */
+/** Steps through a shared figure, so that it can keep one size throughout. */
 import type { LessonState } from '../../../content/lessons/LessonState.ts';
 import type { FigureChart } from '../../../model/formats/figures/SharedFigure.ts';
 import { addStrings, translatorFor } from '../../../text/i18n/translate.ts';
@@ -41,15 +41,17 @@ export function sharedCaptionOf(state: LessonState, language: SiteLanguage): str
 
 /**
  * @param run its pace must be stepwise
+ * @param indices the values of the setting to step through
  * @throws Error if one of the values does not reach its last step
  */
 export async function measureFigure(
   run: FigureRun,
+  indices: Iterable<number>,
   chart: FigureChart | null,
   language: SiteLanguage,
 ): Promise<FigureMeasures> {
   const values: (readonly PlayedStep[])[] = [];
-  for (const value of run.figure.lessons.keys()) values.push(await playSteps(run, value));
+  for (const value of indices) values.push(await playSteps(run, value));
   const steps = values.flat();
   const captions = steps.map(({ state }) => sharedCaptionOf(state.lesson, language));
   const times = values.map((own) => own.map(({ facts }) => facts.summary.nowUs));

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { PREVIEW_QUERY } from '../../../model/formats/figures/figureEmbedCode.ts';
 import { decodeFigureLink } from '../../../model/formats/figures/figureLink.ts';
 import type { SharedFigure } from '../../../model/formats/figures/SharedFigure.ts';
 import { streamCodec } from '../../../model/formats/runs/streamCodec.ts';
@@ -49,11 +50,16 @@ async function mount(element: HTMLElement, figure: SharedFigure): Promise<void> 
   const run = new FigureRun(figure, new Worker(root + workerPath, { type: 'module' }), pace);
   const replicas = figure.chart === 'lagChart' ? sampleLag(run.workspace) : null;
   await prepareCards(language);
-  const { rooms, reserve, spanUs } = await measureFigure(run, figure.chart, language);
+  const initial = figure.setting?.initial ?? 0;
+  // The values have the same nodes and parts, so a reader waits for only one of them. The author's
+  // preview checks them all, and the lag chart needs the longest period.
+  const measuresAll = location.search === PREVIEW_QUERY || figure.chart === 'lagChart';
+  const indices = measuresAll ? figure.lessons.keys() : [initial];
+  const { rooms, reserve, spanUs } = await measureFigure(run, indices, figure.chart, language);
   if (rooms === null) return showError(element, EMBED_WORDS.doesNotFit);
   isMeasuring = false;
   run.setInView(false);
-  await run.start(figure.setting?.initial ?? 0);
+  await run.start(initial);
   const drawing: ReactNode = replicas ? (
     <LagFigure nodes={replicas()} {...{ spanUs, language }} />
   ) : (

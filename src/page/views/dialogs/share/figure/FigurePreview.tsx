@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'rea
 import {
   FIGURE_WIDTHS_PX,
   isHeightMessage,
+  PREVIEW_QUERY,
 } from '../../../../../model/formats/figures/figureEmbedCode.ts';
 import { useSize } from '../../../../ui/useSize.ts';
 import { useLocalized } from '../../../shared/labels/useLocalized.ts';
@@ -51,7 +52,7 @@ export function FigurePreview({ url, size, onMeasured }: FigurePreviewProps): Re
       {unmeasured && <output>{localized(FIGURE_WORDS.working)}</output>}
       <iframe
         ref={frame}
-        src={url}
+        src={url.replace('#', `${PREVIEW_QUERY}#`)}
         title={localized(FIGURE_WORDS.preview)}
         width={widthPx}
         height={heightPx}
