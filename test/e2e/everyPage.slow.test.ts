@@ -38,8 +38,8 @@ test('a figure runs only while it is in view', async ({ page }) => {
   }
   await expect(first).toHaveAttribute('data-status', 'playing');
 
-  await first.getByRole('button', { name: 'Pause' }).click();
+  await ui.figureActionOf(first).click();
   await expect(first).toHaveAttribute('data-status', 'paused');
-  await first.getByRole('button', { name: 'Play', exact: true }).click();
+  await ui.figureActionOf(first).click();
   await expect(first).toHaveAttribute('data-status', 'over');
 });

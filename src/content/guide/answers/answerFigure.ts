@@ -14,7 +14,7 @@ export interface AnswerStep extends Pick<
 }
 
 /** One run of a figure. The text of its last step answers the question. */
-export interface Scene extends Pick<Lesson, 'world' | 'script' | 'opensAtS'> {
+export interface AnswerScene extends Pick<Lesson, 'world' | 'script' | 'opensAtS'> {
   readonly shows: ShownParts;
   readonly steps: readonly AnswerStep[];
 }
@@ -26,7 +26,9 @@ interface Control<Value> {
   readonly nameOf?: (value: Value) => LocalizedText;
 }
 
-export function answerFigure(answer: string, scene: Scene): Figure {
+export const CRASH = ['A crashes', 'A 宕机'] as const;
+
+export function answerFigure(answer: string, scene: AnswerScene): Figure {
   const name = `answer-${answer}`;
   const labels = scene.steps.map(({ label }) => label);
   return { name, setting: null, lessons: [lessonOf(name, scene)], firstStep: 0, labels };
@@ -41,7 +43,7 @@ export function answerFigureWith<const Value extends string | number>(
     initial,
     nameOf = (value) => ({ en: `${value}`, zh: `${value}` }),
   }: Control<Value>,
-  sceneOf: (value: Value) => Scene,
+  sceneOf: (value: Value) => AnswerScene,
 ): Figure {
   const [first, ...others] = values;
   const figure = answerFigure(answer, sceneOf(first));
@@ -62,7 +64,7 @@ export function step(
 }
 
 /** The page of the answer has the title. */
-function lessonOf(name: string, { shows, steps, ...run }: Scene): Lesson {
+function lessonOf(name: string, { shows, steps, ...run }: AnswerScene): Lesson {
   const stepOf = ({ label: _label, commands: _commands, ...own }: AnswerStep, at: number): Step => {
     const next = steps[at + 1];
     const actions = next?.commands && [{ text: next.label, commands: next.commands }];

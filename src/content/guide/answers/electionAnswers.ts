@@ -1,8 +1,6 @@
 import type { Figure } from '../../../model/formats/figures/Figure.ts';
 import { both, CLIENTS_RECOVERED } from '../figureSteps.ts';
-import { answerFigure, answerFigureWith, step } from './answerFigure.ts';
-
-const CRASH = ['A crashes', 'A 宕机'] as const;
+import { answerFigure, answerFigureWith, CRASH, step } from './answerFigure.ts';
 
 const CLUSTER_FAILOVER = answerFigureWith(
   'cluster-failover',

@@ -1,6 +1,6 @@
 import type { Figure } from '../../../model/formats/figures/Figure.ts';
 import { both } from '../figureSteps.ts';
-import { answerFigureWith, step } from './answerFigure.ts';
+import { answerFigureWith, CRASH, step } from './answerFigure.ts';
 
 const SERVER = { kind: 'replication', replicas: 0 } as const;
 const TYPED = { ...SERVER, workload: { clients: 0 } } as const;
@@ -32,7 +32,7 @@ const RDB_OR_AOF = answerFigureWith(
         { commands: ['A> SET order:2 paid'], waitsS: 2 },
       ),
       step(
-        ['A crashes', 'A 宕机'],
+        CRASH,
         ['A has crashed, and only its files are left.', 'A 宕机了，只剩下磁盘上的文件。'],
         {
           commands: ['kill A'],

@@ -1,13 +1,12 @@
 import type { Figure } from '../../../model/formats/figures/Figure.ts';
 import { both, logged } from '../figureSteps.ts';
-import { answerFigure, answerFigureWith, step, type Scene } from './answerFigure.ts';
+import { answerFigure, answerFigureWith, CRASH, step, type AnswerScene } from './answerFigure.ts';
 
 const PAIR = { kind: 'replication', replicas: 1 } as const;
 const TYPED = { ...PAIR, workload: { clients: 0 } } as const;
 const WRITING = { clients: 2, ratePerSecond: 50, readPercent: 0 } as const;
 const IN_SYNC = { metric: 'replicasInSync', atLeast: 1 } as const;
 const DELAY = both('Replication delay', '复制延迟');
-const CRASH = ['A crashes', 'A 宕机'] as const;
 
 const CONSISTENCY = answerFigureWith(
   'consistency',
@@ -167,7 +166,7 @@ const EMPTY_MASTER = answerFigureWith(
 );
 
 /** A replica is about to start with no data, and the link is slow enough to watch its full sync. */
-const NEW_REPLICA: Omit<Scene, 'steps'> = {
+const NEW_REPLICA: Omit<AnswerScene, 'steps'> = {
   world: {
     ...PAIR,
     config: { 'enable-debug-command': 'yes', 'repl-diskless-sync': 'no', rdbcompression: 'no' },
@@ -240,7 +239,11 @@ const PERIODIC_SYNC = answerFigure('periodic-sync', {
 });
 
 /** The link is down for some seconds, in each of which the clients write about 8 kB. */
-function disconnection(backlog: string, downS: number, answer: readonly [string, string]): Scene {
+function disconnection(
+  backlog: string,
+  downS: number,
+  answer: readonly [string, string],
+): AnswerScene {
   return {
     world: {
       ...PAIR,
