@@ -8,7 +8,7 @@ import { test } from './fixtures.ts';
 import * as ui from './ui.ts';
 
 test('a lesson accepts a typed command in the documented sandbox', async ({ page, complaints }) => {
-  const sandbox = /must include `(.*?)`/.exec(readText('docs/embedding.md'))?.[1];
+  const sandbox = /## Embed code.*?must include `(.*?)`/s.exec(readText('docs/embedding.md'))?.[1];
   const body = `<iframe sandbox="${sandbox}" src="./?embed#one-server" width="1200" height="700"></iframe>`;
   await page.route('**/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('./deck.html');

@@ -134,7 +134,12 @@ export const SENTENCES: Readonly<Record<string, readonly Sentence[]>> = {
   'three-sentinels': [
     ['2 Sentinels', sentinels(2)],
     ['3 Sentinels', sentinels(3)],
-    ['A and S1 have crashed', masters(), happened('fault.kill', 'S1')],
+    [
+      'A and S1 have crashed',
+      masters(),
+      ({ summary: { sentinels: views, nodes } }) =>
+        !views.some((one) => one.isRunning && nodes[one.node]?.name === 'S1'),
+    ],
     ['is not a majority', sentinels(1), logs('+odown'), masters(), FAILING],
     ['are a majority', sentinels(2), masters('A/1'), SERVING],
   ],

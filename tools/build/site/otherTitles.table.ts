@@ -72,7 +72,7 @@ export const OTHER_TITLES: Readonly<Record<string, readonly string[]>> = {
     '什么是哈希槽？集群如何分片，键存放在哪个节点？',
     'How does sharding work?',
     'How does a client find the node of a key?',
-    'How does a cluster route a command?',
+    'How does a cluster route a command or a request?',
   ],
   'slot-count': ['How many nodes can a cluster have at maximum?'],
   'hash-tags': [
@@ -135,7 +135,6 @@ export const OTHER_TITLES: Readonly<Record<string, readonly string[]>> = {
     'What happens when the old master comes back after a failover?',
   ],
   'limit-split-brain': [
-    'What does min-replicas-to-write protect against?',
     '如何减少脑裂造成的数据丢失？',
     'Can Sentinel or Redis Cluster prevent split brain?',
     '如何解决脑裂？哨兵和集群能防止脑裂吗？',
@@ -180,7 +179,7 @@ export const OTHER_TITLES: Readonly<Record<string, readonly string[]>> = {
   'split-brain': ['Can there be two masters at the same time?', '网络分区时会出现两个主节点吗？'],
   forwarding: [
     'What happens if I send a command to the wrong node?',
-    'Does a cluster node proxy requests?',
+    'Does a node act as a proxy for other nodes?',
     '请求发错节点会怎样？',
   ],
   'periodic-sync': [

@@ -50,6 +50,8 @@ test.each([
     const draft = { ...firstDraft(source), picture };
     const figure = await throughLink(await figureOfDraft(workspace.ask, source, draft));
     const played = new FigureRun(figure, new LocalHost(), STEPWISE);
-    expect((await measureFigure(played, figure.chart, 'en')).rooms).not.toBeNull();
+    expect(
+      (await measureFigure(played, figure.lessons.keys(), figure.chart, 'en')).rooms,
+    ).not.toBeNull();
   }
 });
