@@ -262,6 +262,6 @@ test('a question’s link opens its own view, and closes that of the previous li
   await expect(ui.replies(page)).toContainText('HGETALL');
   await openRun('slot-count');
 
-  await expect(page.getByRole('tab', { name: 'Messages', selected: true })).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Messages' })).toBeVisible();
   await expect(ui.replies(page)).toBeHidden();
 });
