@@ -77,7 +77,7 @@ test('after a visit to the manual, the whole site opens offline, and a later vis
   await page.locator('output a').first().click();
   await expect(page.locator('#clusterdown')).toBeInViewport();
   await page.goto('guide/lost-writes.html#replication-delay');
-  await expect(page.locator('#replication-delay')).toHaveAttribute('data-status', 'asking');
+  await ui.loadFigure(page.locator('#replication-delay'));
   for (const address of ['manual/tabs.html', 'guide/unknown.html', 'guide/slots/'])
     await expect((await page.context().newPage()).goto(address)).rejects.toThrow('net::ERR');
 
