@@ -100,7 +100,7 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   await expect(ui.shareLinkOf(page)).toHaveValue(/#s\d\./, SLOW);
   const { hash } = new URL(await ui.shareLinkOf(page).inputValue());
   await button('Figure').click();
-  await button('Embed the whole playground').click();
+  await ui.buttonOf(page, 'Embed the whole playground').click();
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   const frame = await page.evaluate((html) => {
     const { src, title } = new DOMParser()
