@@ -38,7 +38,7 @@ offer
     { once: true },
   );
 
-// An answer used to be a section of the list of questions, and that address still opens it.
+// A released address such as `questions.html#psync` opens the page of that answer.
 const answer = document.getElementById(location.hash.slice(1));
 if (answer?.matches('[data-subject] a')) location.replace((answer as HTMLAnchorElement).href);
 

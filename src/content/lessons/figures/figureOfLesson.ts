@@ -4,12 +4,12 @@ import {
   type FigureChart,
   type SharedFigure,
 } from '../../../model/formats/figures/SharedFigure.ts';
-import type { Lesson, LessonAction, Step } from '../../../model/formats/lessons/Lesson.ts';
+import type { Lesson, Step } from '../../../model/formats/lessons/Lesson.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
 import { WHOLE_PICTURE } from '../editing/Outline.ts';
 import { offersChoice } from '../LessonState.ts';
-import { exampleAction } from '../moves.ts';
+import { controlOfStep } from './controlOfStep.ts';
 import { withPartChanges, type PartChanges } from './figureParts.ts';
 
 export interface LessonFigureChoices {
@@ -43,27 +43,11 @@ export function figureOfLesson(whole: Lesson, choices: LessonFigureChoices): Sha
   });
   const lesson = { ...whole, title, steps };
   const labels = steps.slice(first).map(() => null);
-  const common = { name: 'shared', chart, firstStep: first, labels };
-  const asking = steps[choice ?? -1];
-  const [head, ...tail] = asking?.actions ?? [];
-  if (asking === undefined || head === undefined)
-    return { ...common, setting: null, lessons: [lesson] };
-  const actions = [head, ...tail];
-  // A figure takes the action that solves its step. The others stay, because a later step may name
-  // a node that they add.
-  const lessonWith = (action: LessonAction): Lesson => {
-    const marked = actions.map(({ solves: _solves, ...one }, at): LessonAction =>
-      actions[at] === action ? { ...one, solves: true } : one,
-    );
-    return {
-      ...lesson,
-      steps: steps.map((step) => (step === asking ? { ...step, actions: marked } : step)),
-    };
-  };
-  const initial = actions.indexOf(exampleAction(asking) ?? head);
   return {
-    ...common,
-    setting: { label: CHOICE_LABEL, values: actions.map(({ text }) => text), initial },
-    lessons: [lessonWith(head), ...tail.map(lessonWith)],
+    name: 'shared',
+    chart,
+    firstStep: first,
+    labels,
+    ...controlOfStep(lesson, choice, CHOICE_LABEL),
   };
 }

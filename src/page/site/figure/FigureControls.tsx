@@ -6,7 +6,7 @@ import type { FigureRun, FigureState } from './FigureRun.ts';
 import { FigureSettingControl } from './FigureSettingControl.tsx';
 import { playgroundUrl } from './figureText.ts';
 
-/** What a figure needs to know about the page around it. */
+/** The figure's title, and the language and the address of its page. */
 export interface FigurePlace {
   readonly title: string;
   readonly language: SiteLanguage;

@@ -1,5 +1,6 @@
 /** Plays a figure with the lesson player. A figure continues by itself, but only while it is in view. */
 import type { Figure } from '../../../model/formats/figures/Figure.ts';
+import { UNSURE } from '../../../model/formats/lessons/Moves.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
 import { timingOf } from '../../../content/guide/figureTiming.ts';
 import { exampleAction } from '../../../content/lessons/moves.ts';
@@ -42,9 +43,6 @@ export interface FigurePace {
 }
 
 export const STEPWISE: FigurePace = { isStepwise: () => true, wait: async () => {} };
-
-/** The answer with which the player passes a step's question. */
-const NO_ANSWER = -1;
 
 const SUPERSEDED = {
   ok: false,
@@ -163,7 +161,7 @@ export class FigureRun {
       await this.until(canPlay);
       if (!isCurrent() || step === undefined) return;
       const action = exampleAction(step);
-      if (step.prediction) await player.predict(NO_ANSWER, false);
+      if (step.prediction) await player.predict(UNSURE, false);
       await (action ? player.act(action) : player.next());
       await this.#arrive(player, this.#pace.isStepwise() ? 'paused' : null);
     }

@@ -11,7 +11,7 @@ import { followTheme, followView, READERS_PACE } from './followReader.ts';
 import { LiveFigure } from './LiveFigure.tsx';
 import { prepareCards } from './prepareCards.ts';
 
-/** What the element of a figure has in `data-model`. */
+/** The JSON in the `data-model` attribute of a figure's element. */
 export interface FigureModel {
   readonly figure: Figure;
   readonly rooms: FigureRooms;

@@ -6,7 +6,7 @@ import { keysIn, STORAGE_PREFIX } from '../../../store/remembered.ts';
 import type { Workspace } from '../../../store/session/session.ts';
 import { saveOpenVisit } from '../../../store/visits.ts';
 
-/** What the address of the questions does not hold. */
+/** The state of the list of questions that is not in its URL. */
 interface ReturnPoint {
   readonly query: string;
   readonly scrollTop: number;

@@ -1,4 +1,4 @@
-/** What the author of a run's figure can choose, and the figure that follows from the choices. */
+/** The author's choices for a run's figure, and the figure that follows from them. */
 import {
   figureOfRun,
   slotCalculatorOf,
