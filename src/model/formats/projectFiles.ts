@@ -4,7 +4,7 @@ const TOOLING =
   /^(?:.*?\/)??(?:\.(?:git|github|svn|hg|idea|vscode|gradle|mvn|venv|terraform)|node_modules|__pycache__|site-packages|venv|vendor)\//s;
 /** Documents and source code are skipped, because they often quote other deployments. */
 const CHECKED =
-  /^[^.]+$|\.(?:conf|cfg|ya?ml|json|txt|out|sh|tf|tfvars|j2|bicep|service|log(?:\.\d+)?)$/i;
+  /^[^.]+$|\.(?:conf|cfg|ya?ml|json|txt|out|sh|tf|tfvars|j2|bicep|nomad|container|service|log(?:\.\d+)?)$/i;
 /** These lists of dependencies can be large, and may name a Redis client. */
 const LOCK_FILE = /[.-](?:lock|shrinkwrap)\.(?:json|ya?ml)$/i;
 /** The services of a CI job are not a deployment. The files of other CI systems are hidden. */

@@ -31,6 +31,49 @@ test.each<[name: string, files: Record<string, string>, untested: string]>([
     },
     'other',
   ],
+  ['KeyDB', { 'compose.yaml': `${CACHE}  other: { image: eqalpha/keydb }\n` }, 'other'],
+  [
+    'Dragonfly in a pod beside an application',
+    {
+      'compose.yaml': CACHE,
+      'pod.yaml':
+        'kind: Pod\nmetadata: { name: shop }\nspec: { containers: [{ name: a, image: shop }, { name: b, image: "docker.dragonflydb.io/dragonflydb/dragonfly:v1.30.0" }] }\n',
+    },
+    'shop',
+  ],
+  [
+    'an ECS task',
+    {
+      'compose.yaml': CACHE,
+      'task.json':
+        '{ "containerDefinitions": [{ "name": "queue", "image": "public.ecr.aws/docker/library/redis:7" }] }',
+    },
+    'task.json',
+  ],
+  [
+    'a Nomad job',
+    {
+      'compose.yaml': CACHE,
+      'queue.nomad': 'job "queue" {\n  config {\n    image = "valkey/valkey:8"\n  }\n}\n',
+    },
+    'queue.nomad',
+  ],
+  [
+    'a script with docker run',
+    {
+      'compose.yaml': CACHE,
+      'queue.sh': 'docker run -d --name queue \\\n  -p 6380:6379 redis:7\n',
+    },
+    'queue.sh',
+  ],
+  [
+    'a systemd unit',
+    {
+      'compose.yaml': CACHE,
+      'queue.service': '[Service]\nExecStart=/usr/bin/redis-server --port 6380\n',
+    },
+    'queue.service',
+  ],
   [
     'a managed service',
     { 'compose.yaml': CACHE, 'main.tf': 'resource "aws_elasticache_cluster" "a" {\n}\n' },
@@ -84,6 +127,53 @@ test('a deployment whose master has an unknown image is not tested', async () =>
   expect(exitCodeOf(report)).toBe(1);
 });
 
+test.each<
+  [name: string, service: string, files: Record<string, string>, title: string | undefined]
+>([
+  [
+    'HAProxy',
+    '{ image: "haproxy:3.2", volumes: ["./lb:/usr/local/etc/haproxy"] }',
+    { 'lb/haproxy.cfg': 'listen db\n  server a cache:7000\n' },
+    'It has one instance',
+  ],
+  [
+    'two of HAProxy',
+    '{ image: haproxy, depends_on: [cache], deploy: { replicas: 2 } }',
+    {},
+    'The results hold only',
+  ],
+  [
+    'nginx with a stream',
+    '{ image: nginx, volumes: ["./n.conf:/etc/nginx/nginx.conf"] }',
+    { 'n.conf': 'stream { server { proxy_pass cache:6379; } }\n' },
+    'It has one instance',
+  ],
+  [
+    'a proxy outside Compose',
+    '{ image: team/api }',
+    { 'haproxy.cfg': 'listen db\n  tcp-check expect string role:master\n' },
+    'The proxy haproxy.cfg',
+  ],
+  ['HAProxy for HTTP', '{ image: haproxy, ports: ["80:80"] }', {}, undefined],
+  [
+    'nginx for HTTP',
+    '{ image: nginx, depends_on: [cache], environment: { URL: "redis://cache:6379" } }',
+    {},
+    undefined,
+  ],
+])(
+  '%s does not fail the check, and is reported if it leads to a server',
+  async (_, service, files, title) => {
+    const folder = folderOf({ 'compose.yaml': `${CACHE}  front: ${service}\n`, ...files });
+
+    const report = await runCheck([folder], { ignore: 'no-failover' });
+    const found = report.findings.filter(({ id }) => id.startsWith('unknown-proxy/'));
+
+    expect(found.map((one) => one.title)).toEqual(title ? [expect.stringContaining(title)] : []);
+    expect(exitCodeOf(report)).toBe(0);
+  },
+);
+
 test('an accepted image no longer fails the check', async () => {
   const report = await check(
     { 'compose.yaml': CACHE + CUSTOM },
@@ -121,6 +211,15 @@ spec:
   - image: team/api
 `,
     'main.tf': 'variable "redis_url" {\n}\n',
+    'task.json': '{ "containerDefinitions": [{ "name": "redis", "image": "team/redis-jobs:1" }] }',
+    Makefile: `cli:
+\tdocker run --rm -it --link cache redis:7 redis-cli -h cache
+web:
+\tdocker run --name redis --link redis -e HOST=redis team/api
+deps:
+\tapt-get install redis-server
+\tredis-server --version
+`,
   });
 
   expect(report.failures).not.toEqual([]);

@@ -7,7 +7,7 @@ import type {
 } from '../../../model/protocol/ResilienceReport.ts';
 import type { RestartCause, RestartResult } from '../../../model/protocol/RestartReport.ts';
 import type { Topology } from '../deployment/Workload.ts';
-import type { Fact } from '../texts/TextReading.ts';
+import type { Fact, GuessCondition } from '../texts/TextReading.ts';
 import type { RestartAdvice } from './restartAdvice.ts';
 import type { SinglePoint } from './singlePoints.ts';
 import type { TestedFix } from './TestedFix.ts';
@@ -36,6 +36,7 @@ export interface TwinFinding extends FindingSite {
   readonly otherLines?: readonly number[];
   /** A tested edit of the user's files. It replaces the general advice for the evidence. */
   readonly tested?: TestedFix | null | undefined;
+  readonly condition?: GuessCondition;
 }
 
 /** The parameters of a finding. */

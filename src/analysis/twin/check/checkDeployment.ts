@@ -3,6 +3,7 @@ import { findEviction } from './evictionFacts.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../../model/formats/setup/sites.ts';
 import { supervisionOf } from '../../../model/formats/setup/supervisionOf.ts';
 import type { RestartResult } from '../../../model/protocol/RestartReport.ts';
+import { underGuesses } from '../deployment/assemble/guesses.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
 import { needsUnreadImage } from '../deployment/assemble/unreadImages.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
@@ -85,12 +86,13 @@ export async function checkDeployment(
   const unread = read?.unreadImages ?? unreadImagesAbove(source, sources, files);
   const { unreadImages, omittedImages } = sortImages(unread, read, settings);
   const assumed = sourceAssumptions(sources, files);
+  const problems = problemsOf(gathered);
   const substitutions = substitutionsAmong([
     ...stateAssumptions(gathered, sources, read !== null),
     ...aboutNames('assumeOmitted', omittedImages),
     ...assumed,
     ...open.twin.assumptions,
-    ...problemsOf(gathered),
+    ...problems,
   ]);
   const isTestable = canTest(unreadImages, substitutions) && !settings.skipsSimulations;
   const opened = { name, open, isBroken: deployed?.isBroken === true, unreadImages };
@@ -103,12 +105,13 @@ export async function checkDeployment(
   const { upgrade = null, findings: ofUpgrade = [] } =
     (isTestable ? checkUpgrade(open, site, deployed, settings) : null) ?? {};
   const locate = (one: TwinFinding) => (deployed ? one : citeFailedNodes(one, open.twin, sources));
+  const known = [...open.twin.assumptions, ...problems];
+  const results = asConditional(withoutStated(simulated.findings, stated), omittedImages);
   const findings = [
-    ...stated,
+    ...underGuesses(stated, known, 'stated'),
     ...guessedCounts(open, site, sources.servers.size === 0 ? surveyOf(gathered) : null),
     ...findDropped(open, sources, site),
-    ...asConditional(withoutStated(simulated.findings, stated), omittedImages).map(locate),
-    ...ofUpgrade,
+    ...underGuesses([...results.map(locate), ...ofUpgrade], known, 'simulated'),
   ];
   const deployment = {
     ...simulated,

@@ -138,7 +138,10 @@ function untestedIn(
       : [],
   );
   const own = deployments.filter(({ tested }) => tested === null).map(({ name }) => name);
-  return [...new Set([...own, ...outside])];
+  const doubtful = open.flatMap(
+    ({ condition, deployment }) => (condition?.isLikelyError && deployment) || [],
+  );
+  return [...new Set([...own, ...doubtful, ...outside])];
 }
 
 function noteUntested({ unreadImages }: DeploymentResult): readonly Fact[] {

@@ -13,9 +13,9 @@ export function findingOf(
 }
 
 export function findingOfFact(fact: Fact, site: FindingSite): TwinFinding {
-  const { code, severity = 'warning', file = site.file, line = site.line } = fact;
+  const { code, severity = 'warning', file = site.file, line = site.line, condition } = fact;
   const finding = findingOf(code, severity, { ...site, file, line }, { kind: 'fact', fact });
-  return { ...finding, subject: fact.subject ?? site.deployment };
+  return { ...finding, subject: fact.subject ?? site.deployment, ...(condition && { condition }) };
 }
 
 /** Returns the kind of a finding and its subject, such as `no-failover/cache`. */

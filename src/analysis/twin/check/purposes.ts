@@ -1,4 +1,5 @@
 /** Decides which findings a deployment's purpose accepts, and which it makes errors. */
+import { conditionOf } from '../deployment/assemble/guesses.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { losesData } from './byHarm.ts';
 import type { DeploymentResult } from './CheckResult.ts';
@@ -14,13 +15,17 @@ export function withPurpose(
   if (purpose !== 'durable') return { ...deployment, purpose };
   const { eviction, site } = deployment;
   const all = [...deployment.findings, ...(eviction ? [findingOfFact(eviction, site)] : [])];
-  const findings = all.map((one): TwinFinding =>
-    losesData(one) ? { ...one, severity: 'error' } : one,
-  );
+  const findings = all.map((one): TwinFinding => (losesData(one) ? asError(one) : one));
   // Only a restart shows whether the data survives, so a check without one must not pass as complete.
   const isOpen = (deployment.restarts?.results ?? []).every(isUntested) && !deployment.isBroken;
   const untested = findingOfFact(fact('unknownDurability', {}, 'warning'), site);
   return { ...deployment, purpose, findings: isOpen ? [...findings, untested] : findings };
+}
+
+function asError(finding: TwinFinding): TwinFinding {
+  const { condition } = finding;
+  if (condition === undefined) return { ...finding, severity: 'error' };
+  return { ...finding, condition: conditionOf(condition.guess, 'error') };
 }
 
 /** Returns the reason why a purpose accepts a finding, or null if it does not. */
@@ -49,6 +54,7 @@ export function reasonToAccept(
 const REDUNDANCY: ReadonlySet<string> = new Set([
   'quorumOfAll',
   'oneProxy',
+  'unknownProxy',
   'serviceOfFirstMaster',
   'unknownTakeover',
   'unknownCount',

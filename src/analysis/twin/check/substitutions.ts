@@ -35,6 +35,8 @@ const CODES: Readonly<Record<Substitution['effect'], readonly string[]>> = {
     // The twin has other nodes or roles.
     'assumeOmitted assumeNoOtherNodes assumeNoChain assumeReplicasAttached unknownChain unknownCount',
     'unknownClusterNodes unknownMaster unknownNodes unknownReplicas unknownRoles',
+    // The twin has one of several readings of the files.
+    'assumeOneCluster assumeOwnDirectories unknownCluster unknownMachine unknownOverride',
     // Every address leads to a node of the twin, and its clients always find the master.
     'assumeMachineAddress assumeMasterVariable assumeSameDockerHost serviceOfFirstMaster',
     'unknownAddresses unknownAnnounced unknownHost unknownMappedHost unknownNetworkPolicy',

@@ -37,13 +37,13 @@ export interface PodProcess {
   /** Absent if it is not known where the server keeps its files. */
   readonly storage?: ServerStorage | undefined;
   /** The configuration file, if the process rewrites it where other pods can mount it. */
-  readonly sharedConf?: string | undefined;
+  readonly sharedConf?: SharedPath | undefined;
   /** The path of the configuration file, if it is a mount of its own, which the process cannot replace. */
   readonly mountedConf?: string | undefined;
   /** The data directory, if other processes of the container or the script may use it. */
   readonly folder?: string | undefined;
   /** The volume and the folder in it that hold `folder`, if other pods can mount the same. */
-  readonly sharedFolder?: string | undefined;
+  readonly sharedFolder?: SharedPath | undefined;
   /** The key of a chart that would set `appendonly`. */
   readonly aofKey?: Tree | undefined;
   /** Whether an operator sends CLUSTER FAILOVER TAKEOVER if the masters have no majority. */
@@ -93,7 +93,14 @@ export interface ServerStorage {
   /** Whether the files leave open that the server's user may write to the volume. */
   readonly mayRefuseWrites?: boolean;
   /** The volume and the folder in it, if other pods can mount the same. */
-  readonly shared?: string | undefined;
+  readonly shared?: SharedPath | undefined;
+}
+
+export interface SharedPath {
+  /** A path on the host, or the name of a volume or a claim with the path inside it. */
+  readonly path: string;
+  /** Whether each machine has its own directory of that name. */
+  readonly isLocal: boolean;
 }
 
 /** The keys of all servers are set together, because several may add entries to the same map. */
@@ -125,7 +132,7 @@ export interface Pod {
   readonly hasOwnService?: boolean;
   /** The Kubernetes namespace, if the manifest states it. */
   readonly namespace?: string;
-  /** The Service in whose domain the pod has a name, if the manifest states it. */
+  /** The Service in whose domain the pod has a name. It is empty if the pod's manifest states none. */
   readonly subdomain?: string;
   /** The networks of a Compose service. The list is empty if it uses that of the machine or of another container. */
   readonly networks?: readonly string[];
@@ -135,6 +142,8 @@ export interface Pod {
   readonly namedPorts?: ReadonlyMap<string, number>;
   /** Maps the ports that are published on the machine to the pod's own. */
   readonly published?: ReadonlyMap<number, number>;
+  /** The addresses of the machine on which those ports are published, if the files state any. */
+  readonly publishedOn?: readonly string[];
 }
 
 /** A network of a Compose service, by the name that Docker gives it. */
@@ -209,6 +218,10 @@ export interface DeployedWorkload {
   /** The Kubernetes Services that its pods can refer to. */
   readonly services?: readonly PodService[];
   readonly bridges?: readonly BridgeNetwork[];
+  /** The container name and the ports that a Docker host can give to only one container. */
+  readonly claims?: readonly string[];
+  /** The Compose projects that cannot run on the same machine as this one, because their claims overlap. */
+  readonly conflicts?: ReadonlySet<string>;
   /** Problems, and assumptions, which have no severity. */
   readonly facts: readonly Fact[];
   /** Whether the files list every name that its pods can resolve. */

@@ -24,7 +24,7 @@ const TOOLS: readonly (readonly [code: string, names: RegExp, line: RegExp])[] =
     /^[- ] (?:hosts: \S|(?:tasks|roles|become|gather_facts|register|notify):|(?:ansible|community)\.\w+\.\w+:)|^(?:redis|valkey)_\w+: /m,
   ],
 ];
-/** A kustomization with only these keys applies its resources as they are. */
+/** With only these keys, a kustomization changes no more than the namespace and the labels of its resources. */
 const PLAIN_KEYS =
   /^(?:apiVersion|kind|metadata|namespace|resources|labels|commonLabels|commonAnnotations)$/;
 

@@ -34,24 +34,33 @@ export function readCommands(file: SourceFile, project: Project): ResolvedFiles 
       calls: script.calls,
     };
   const workloads = commandsIn(file.text, file.name).flatMap(({ text: command, at }) =>
-    [...command.replaceAll(QUOTED_CALL, ';$1;').matchAll(CALL)].flatMap(
-      ({ 1: program, 2: rest = '', index }) => {
-        project.budget.spend(CALL_STEPS + command.length / 16, at);
-        if (rest.trim().length < 2 && !/^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index)))
-          return [];
-        const process = processOf(program === 'sentinel', rest, at, project);
-        const name =
-          /\s--name[ =](\S+)/.exec(command)?.[1] ?? `localhost:${portOf(process) ?? at.line}`;
-        // The working directory of a command is not known, and a container has files of its own.
-        const dir = /docker|podman|ssh/.test(command)
-          ? ''
-          : valueOf(process.variants[0] ?? [], 'dir');
-        const folder = dir?.startsWith('/') ? joinPath('/', dir) : undefined;
-        return [workloadOf(name, file.name, [{ ...process, folder }], [])];
-      },
-    ),
+    serverCallsIn(command, at, project).map(({ 1: program, 2: rest = '' }) => {
+      const process = processOf(program === 'sentinel', rest, at, project);
+      const name =
+        /\s--name[ =](\S+)/.exec(command)?.[1] ?? `localhost:${portOf(process) ?? at.line}`;
+      // The working directory of a command is not known, and a container has files of its own.
+      const dir = /docker|podman|ssh/.test(command)
+        ? ''
+        : valueOf(process.variants[0] ?? [], 'dir');
+      const folder = dir?.startsWith('/') ? joinPath('/', dir) : undefined;
+      return workloadOf(name, file.name, [{ ...process, folder }], []);
+    }),
   );
   return { workloads, calls: [] };
+}
+
+/** A program's name without arguments is a call only at the start of a command. Elsewhere it may name a package. */
+export function serverCallsIn(
+  command: string,
+  at: Place,
+  { budget }: Project,
+): readonly RegExpExecArray[] {
+  return [...command.replaceAll(QUOTED_CALL, ';$1;').matchAll(CALL)].filter(
+    ({ 2: rest = '', index }) => {
+      budget.spend(CALL_STEPS + command.length / 16, at);
+      return rest.trim().length >= 2 || /^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index));
+    },
+  );
 }
 
 function workloadOf(
@@ -100,7 +109,7 @@ function runScript({ name: file, text }: SourceFile, project: Project): StartedP
 }
 
 /** Returns the lines that are not comments. A backslash joins a line with the next. */
-function commandsIn(text: string, file: string): readonly DirectiveLine[] {
+export function commandsIn(text: string, file: string): readonly DirectiveLine[] {
   const commands: { readonly parts: string[]; readonly at: Place }[] = [];
   let isContinued = false;
   for (const { line, text: own } of textsIn(text).flatMap(({ sourceLines }) => sourceLines)) {

@@ -26,6 +26,8 @@ import { colocateProjects } from './compose/colocateProjects.ts';
 import { readCompose } from './compose/readCompose.ts';
 import { linesIn } from './container/serverLines.ts';
 import { templateFacts, templatesIn } from './helmTemplates.ts';
+import { withAutoscalers } from './kubernetes/autoscalers.ts';
+import { kustomized } from './kubernetes/kustomized.ts';
 import { readManifests } from './kubernetes/readManifests.ts';
 import { kindOf, Resources } from './kubernetes/Resources.ts';
 import { unlistedFiles, isKustomization, otherTools, toolOf } from './otherTools.ts';
@@ -35,6 +37,7 @@ import { releasesOfValues } from './products/releases.ts';
 import { Project, type ProjectOptions, type SourceFile } from './Project.ts';
 import { clusterCommandsIn, readCommands } from './readCommands.ts';
 import { Refusal } from '../../../model/formats/yaml/Refusal.ts';
+import { findSkipped } from './skippedFiles.ts';
 import type { Editable } from './repairs.ts';
 import { joinResolved, type ResolvedFiles } from './Workload.ts';
 import { cleanYaml } from './yaml/cleanYaml.ts';
@@ -93,11 +96,7 @@ async function readProject(
   const unlisted = parsed.filter(isKustomization).flatMap((one) => unlistedFiles(one, files));
   const documents = parsed.filter(({ at }) => !unlisted.includes(at.file));
   for (const name of unlisted) project.used.delete(name);
-  const resources = new Resources(
-    documents.filter(
-      (one) => one.has('kind', 'releases') || one.items.some((item) => item.has('kind')),
-    ),
-  );
+  const resources = resourcesIn(documents);
   const deployed = resolve(documents, resources, project);
   // Beside a Compose file or a manifest, such a file belongs to the application. It may be a layer of Helm values.
   if (broken[0] && (deployed.workloads.length === 0 || project.layers.size > 0)) throw broken[0];
@@ -111,6 +110,7 @@ async function readProject(
     for (const { text } of variants.flat()) project.secrets.read(text);
   project.facts.push(...templateFacts(templates, workloads.length > 0));
   project.facts.push(...otherTools(files, workloads.length > 0));
+  project.facts.push(...findSkipped(workloads, project));
   if (workloads.length === 0) refuseUnlisted(files, unlisted);
   const creations = calls.some(createsCluster) ? [] : files.flatMap(clusterCommandsIn);
   const deployments: ReadDeployment[] = [];
@@ -136,6 +136,14 @@ async function readProject(
     facts: project.facts.map((one) => withUnusedDockerfiles(one, project)),
     used: new Set([...used, ...settings.keys()]),
   };
+}
+
+function resourcesIn(documents: readonly Tree[]): Resources {
+  const kustomizations = documents.filter(isKustomization);
+  const manifests = documents.filter(
+    (one) => one.has('kind', 'releases') || one.items.some((item) => item.has('kind')),
+  );
+  return new Resources(manifests.map((one) => (one.isMap ? kustomized(one, kustomizations) : one)));
 }
 
 async function readDeployment(
@@ -249,11 +257,16 @@ function resolve(
       project,
     ),
   ];
-  const projects = composeStacks(composed, isOrdered).map((stack) => readCompose(stack, project));
-  return joinResolved([
-    colocateProjects(joinResolved(projects)),
+  const projects = composeStacks(composed, isOrdered).map((stack) =>
+    readCompose(stack, project, stack.every(isOrdered)),
+  );
+  const inKubernetes = joinResolved([
     readManifests(resources, project, isOperatorResource),
     readProducts(releases, resources, project),
+  ]);
+  return joinResolved([
+    colocateProjects(joinResolved(projects)),
+    withAutoscalers(inKubernetes, resources),
   ]);
 }
 

@@ -1,7 +1,7 @@
 /** Proposes edits of the user's files. A caller reads and simulates the edited files before it calls one tested. */
 import { isShortDownAfter, PROPOSED_DOWN_AFTER_MS } from '../texts/failoverSettings.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
-import { MASTERS_MIN } from './assemble/clusters.ts';
+import { MASTERS_MIN } from './assemble/clusterParts.ts';
 import {
   membersIn,
   serversIn,

@@ -22,12 +22,12 @@ const IN_ORDER = /^\d+[._-]|[._-]overrides?\./i;
  */
 export function stacksOf(layers: readonly Layer[]): readonly (readonly Tree[])[] {
   const ordered = layers.filter(({ isOrdered }) => isOrdered);
-  const environments = new Set(ordered.map(environmentOf).filter((name) => name !== ''));
+  const environments = new Set(ordered.map(environmentOfLayer).filter((name) => name !== ''));
   const named =
     environments.size < 2
       ? [ordered]
       : [...environments].map((name) =>
-          ordered.filter((one) => [name, ''].includes(environmentOf(one))),
+          ordered.filter((one) => [name, ''].includes(environmentOfLayer(one))),
         );
   return [...named, ...stacksInFolders(layers.filter(({ isOrdered }) => !isOrdered))]
     .filter((stack) => stack.some(({ isFragment }) => !isFragment))
@@ -41,9 +41,13 @@ export function layerFacts(stack: readonly Tree[]): readonly Fact[] {
 }
 
 /** Only the last folder counts, because the path may lead through a folder such as `test`. */
-function environmentOf({ tree: { at } }: Layer): string {
-  const end = `${baseName(folderOf(at.file))}/${baseName(at.file)}`;
+export function environmentOf(file: string): string {
+  const end = `${baseName(folderOf(file))}/${baseName(file)}`;
   return [...end.matchAll(ENVIRONMENT)].at(-1)?.[1]?.toLowerCase() ?? '';
+}
+
+function environmentOfLayer({ tree }: Layer): string {
+  return environmentOf(tree.at.file);
 }
 
 function stacksInFolders(layers: readonly Layer[]): readonly (readonly Layer[])[] {
@@ -51,7 +55,7 @@ function stacksInFolders(layers: readonly Layer[]): readonly (readonly Layer[])[
   const homeOf = ({ tree }: Layer): string => folderOf(tree.at.file);
   const isBelow = (base: Layer, layer: Layer): boolean => {
     if (pathInside(homeOf(base), homeOf(layer)) === null || base === layer) return false;
-    if (new Set([base, layer].map(environmentOf).filter(Boolean)).size > 1) return false;
+    if (new Set([base, layer].map(environmentOfLayer).filter(Boolean)).size > 1) return false;
     const isEarlier = layers.indexOf(base) < layers.indexOf(layer);
     if (base.tree.at.file === layer.tree.at.file) return isEarlier && layer.isFragment;
     const isBeside = homeOf(base) === homeOf(layer);
@@ -67,7 +71,7 @@ function stacksInFolders(layers: readonly Layer[]): readonly (readonly Layer[])[
   // Unless a file overrides it for production, values.yaml may well be what production uses.
   const isReplaced = (base: Layer, other: Layer): boolean =>
     isBelow(base, other) &&
-    (!/^values\.\w+$/.test(nameOf(base)) || /^(?:prod|prd|)$/.test(environmentOf(other)));
+    (!/^values\.\w+$/.test(nameOf(base)) || /^(?:prod|prd|)$/.test(environmentOfLayer(other)));
   const tops = layers.filter((layer) => !layers.some((other) => isReplaced(layer, other)));
   return tops.map((top) => [
     ...layers

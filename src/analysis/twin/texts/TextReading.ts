@@ -85,6 +85,14 @@ export interface Fact {
   readonly isUntested?: boolean;
   /** The nodes that could not be reached, if a stopped or frozen node or a partition would explain the problem. */
   readonly suspects?: readonly UnreachableNode[];
+  readonly condition?: GuessCondition;
+}
+
+/** The guess on which a problem depends. */
+export interface GuessCondition {
+  readonly guess: Fact;
+  /** Whether the problem is an error in the only plausible reading. Its deployment then does not count as tested. */
+  readonly isLikelyError: boolean;
 }
 
 export interface SourceFacts {

@@ -8,8 +8,8 @@ function isError({ severity }: ReportedFinding): boolean {
 const FAILS: Readonly<Record<string, (report: CheckReport) => boolean>> = {
   untested: ({ findings, untested }) => untested.length > 0 || findings.some(isError),
   error: ({ findings }) => findings.some(isError),
-  incomplete: ({ findings }) =>
-    findings.some((one) => isError(one) || one.id.startsWith('unknown-')),
+  incomplete: ({ findings, untested }) =>
+    untested.length > 0 || findings.some((one) => isError(one) || one.id.startsWith('unknown-')),
   warning: ({ findings }) => findings.length > 0,
   never: () => false,
 };

@@ -23,8 +23,13 @@ export interface ReadFiles {
 }
 
 const LOGS: readonly KindName[] = ['serverLog', 'sentinelLog', 'messages', 'slowlog'];
-/** These findings concern a comment, and a proxy that the test's clients do not use. */
-const HARMLESS: readonly string[] = ['unknownPurpose', 'oneProxy'];
+/** These findings concern a comment, and a proxy or a server that the test's clients do not use. */
+const HARMLESS: readonly string[] = [
+  'unknownPurpose',
+  'oneProxy',
+  'unknownProxy',
+  'unknownSkippedServer',
+];
 /** In nodes.conf and CLUSTER NODES, such a node has the plain port 0. */
 const TLS_ONLY_NODE = /:0@\d+\S*,tls-port=[1-9]|,tcp-port=0\b/;
 const FINDINGS_LISTED = 5;

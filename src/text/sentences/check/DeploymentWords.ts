@@ -79,7 +79,7 @@ export class DeploymentWords {
 
   /** The twin always starts, so it must not report a failover for files that have an error. */
   verdict(): string {
-    const { tested, singlePoints, restarts, isBroken, unreadImages } = this.#result;
+    const { tested, singlePoints, restarts, isBroken, unreadImages, findings } = this.#result;
     const [first] = singlePoints;
     if (unreadImages.length > 0)
       return this.#t('check.imageNotRead', { names: listNames(unreadImages) });
@@ -91,7 +91,17 @@ export class DeploymentWords {
       first && this.#caveat(),
       restarts && !isBroken ? describeRestartVerdict(restarts, this.#t) : '',
     ]);
-    return this.#under('assumeOmitted', verdict);
+    const { condition } =
+      findings.find(
+        (one) =>
+          one.condition && (one.condition.isLikelyError || one.evidence.kind === 'singlePoint'),
+      ) ?? {};
+    if (condition === undefined) return this.#under('assumeOmitted', verdict);
+    const text = first ? verdict : this.#t('check.notAsWritten');
+    return paragraphOf([
+      describeFact(this.#t, condition.guess),
+      this.#t('check.ifAssumed', { text }),
+    ]);
   }
 
   substitutions(): readonly string[] {

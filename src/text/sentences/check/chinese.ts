@@ -169,5 +169,8 @@ export const chinese: Translated<typeof english> = {
   legend: '在模拟中，{{entries}}。',
   legendEntry: '{{name}} 是 {{address}}',
   if_assumeOmitted_other: '如果 {{names}} 没有运行此部署的节点：{{text}}',
+  ifGuessIsRight: '如果下面的推测成立：{{text}}',
+  guess: '此结果取决于一项推测。{{guess}}',
+  ifAssumed: '如果确实如此：{{text}}',
   afterStopped: '请先按第一条检查结果处理已停止的主节点。{{text}}',
 };

@@ -1,11 +1,13 @@
 import { definitions, chinese as dangers } from '../../i18n/dangers/chinese.ts';
 import type { Translated } from '../../i18n/Translated.ts';
 import { chinese as lifecycles } from '../lifecycles/chinese.ts';
+import { chinese as layouts } from '../layouts/chinese.ts';
 import { chinese as services } from '../services/chinese.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   ...lifecycles,
+  ...layouts,
   ...services,
   refuseSyntax: '{{file}} 的第 {{line}} 行不是有效的 YAML：{{reason}}。',
   refuseTemplate:
@@ -55,8 +57,6 @@ export const chinese: Translated<typeof english> = {
   unknownTakeover_fix: '请使用至少三个分片，或在测试环境中使用真实的 Operator 测试故障转移。',
   unknownTemplate: 'Helm 模板 {{name}} 未经渲染，因此没有检查它部署的内容。',
   unknownTemplate_fix: '请运行：helm template {{folder}} | slotscope check -',
-  oneProxy: '{{name}} 只运行一个代理 Pod，这是单点故障。它宕机期间，其客户端无法访问任何服务器。',
-  oneProxy_fix: '请将 {{key}} 设为 2 或更大。这只会增加代理 Pod，不会重启任何服务器。',
   unknownConf: '{{name}} 的配置不完整，因为 {{source}} 未知。',
   unknownConf_fix: '请提供该文件或资源，或检查正在运行的服务器。',
   unknownConf_image: '{{name}} 的配置不完整，因为镜像 {{source}} 的内容未知。',
@@ -97,20 +97,10 @@ export const chinese: Translated<typeof english> = {
   unknownAddresses_fix: '请提供该值，例如写在 .env 文件或 ConfigMap 中。',
   unknownRoles: '{{name}} 的角色未知，因此按 {{master}} 的从节点模拟。',
   unknownRoles_fix: '请提供它的配置，或检查正在运行的服务器。',
-  unknownHost: '{{name}} 引用了 {{host}}，但文件中没有服务器使用该地址，因此假定它是 {{master}}。',
-  unknownHost_fix: '请提供定义该名称或地址的文件。',
-  unknownHost_container:
-    '{{name}} 引用了 {{host}}，它看起来是容器地址，但没有文件指定该地址。Docker 每次启动时都可能把它分配给其他容器。这里假定它是 {{master}}。',
-  unknownHost_fix_container:
-    '请为网络指定子网，在其中为 {{master}} 设置固定的 ipv4_address，并使用该地址。这会重新创建网络及其容器，因此请先确认数据保存在卷上。',
   unknownMappedHost:
     '{{name}} 的 {{key}} 将 {{host}} 映射到 {{address}}，但 {{master}} 既没有该地址，也没有发布其端口。连接很可能失败，这种情况未被模拟。',
   unknownMappedHost_fix:
     '请删除 {{key}} 中的该条目，或为 {{master}} 指定固定地址并将该名称映射到它。',
-  unknownAnnounced:
-    '{{name}} 通告的地址是 {{address}}，但从文件中看不出该地址只指向这个节点。如果不是，故障转移就会失败，这种情况未被模拟。',
-  unknownAnnounced_fix:
-    '请通告节点自己的名称和端口。若要通告所在机器的地址，请发布每个通告的端口，包括集群节点的总线端口。',
   unknownEffect: '{{key}} 的值可能使服务器无法启动、保存数据或相互连接，其影响未被模拟。',
   unknownEffect_fix: '请在部署的测试环境中确认故障转移和重启，然后接受此发现。',
   unknownStop: '{{key}} 改变了服务器的停止方式，而模拟的重启每次只用 SIGTERM 停止一台服务器。',
@@ -136,9 +126,6 @@ export const chinese: Translated<typeof english> = {
   unknownNetworkPolicy:
     'NetworkPolicy {{policy}} 限制了 {{name}} 的 Pod，无法确认文件中有规则允许它们与 {{peer}} 通过端口 {{port}} 连接。被阻断的连接不会被模拟。',
   unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',
-  unknownSharedConf:
-    '{{first}} 与 {{name}} 会重写同一个文件 {{path}}。哨兵把自己的 ID 保存在该文件中，而 ID 相同的哨兵会互相忽略。这种情况未被模拟。',
-  unknownSharedConf_fix: '请为每个哨兵提供独立的文件，例如在哨兵启动前把该文件复制到容器内。',
   unknownClusterNodes:
     '创建集群的命令列出了 {{listed}} 个节点，但其中只有 {{servers}} 个能与 {{name}} 对应，因此模拟不完整。',
   unknownClusterNodes_fix: '请改为检查正在运行的集群。',
@@ -258,8 +245,6 @@ export const chinese: Translated<typeof english> = {
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个从节点，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少从节点数。',
-  sharedVolume: '{{first}} 与 {{name}} 会写入共享的卷或目录 {{volume}} 中的同一批文件。',
-  sharedVolume_fix: '请为每台服务器提供独立的卷或目录。服务器在新位置启动后没有数据，请先备份。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',
   memoryLimit:
@@ -284,10 +269,6 @@ export const chinese: Translated<typeof english> = {
   assumeImageBuild: '假定 {{name}} 的镜像由所提供的、基于 {{image}} 的 Dockerfile 构建。',
   assumeFirstStart: '角色和设置取自启动脚本在首次启动、卷为空时的选择。',
   assumeMasterVariable: '{{source}} 的值未知，假定它是主节点的地址。',
-  assumeMachineAddress: '假定 {{host}} 是 {{master}} 发布端口所在机器的地址。',
-  assumeSameDockerHost:
-    '假定这些 Compose 项目共用一个 bridge 网络，因而运行在同一台机器上：{{files}}。',
-  assumeOneHost: 'Compose 文件中的容器或脚本启动的进程都运行在同一台机器上。',
   assumePods: '模拟中每个 Pod 独占一台机器。slotscope check 还会测试文件所允许的最差调度结果。',
   assumeNoZones: '文件没有提到可用区，因此不测试可用区故障。',
   assumeFitsLimit: '假定 {{limit}} MiB（{{key}}）能容纳 {{name}} 的数据。',

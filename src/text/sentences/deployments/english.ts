@@ -1,10 +1,12 @@
 /** Strings for the facts that `formats/deployment` finds in deployment files. */
 import { definitions, english as dangers } from '../../i18n/dangers/english.ts';
 import { english as lifecycles } from '../lifecycles/english.ts';
+import { english as layouts } from '../layouts/english.ts';
 import { english as services } from '../services/english.ts';
 
 export const english = {
   ...lifecycles,
+  ...layouts,
   ...services,
   refuseSyntax: 'Line {{line}} of {{file}} is not valid YAML: {{reason}}.',
   refuseTemplate:
@@ -64,9 +66,6 @@ export const english = {
   unknownTemplate:
     'The Helm template {{name}} was not rendered, so what it deploys was not checked.',
   unknownTemplate_fix: 'Run: helm template {{folder}} | slotscope check -',
-  oneProxy:
-    '{{name}} runs one proxy pod, which is a single point of failure. While it is down, its clients cannot reach any server.',
-  oneProxy_fix: 'Set {{key}} to 2 or more. This adds proxy pods, and restarts no server.',
   unknownConf: 'The configuration of {{name}} is incomplete, because {{source}} is not known.',
   unknownConf_fix: 'Provide that file or resource, or check the running servers.',
   unknownConf_image:
@@ -122,21 +121,10 @@ export const english = {
   unknownAddresses_fix: 'Provide the value, for example in a .env file or a ConfigMap.',
   unknownRoles: 'The role of {{name}} is not known, so it is simulated as a replica of {{master}}.',
   unknownRoles_fix: 'Provide its configuration, or check the running servers.',
-  unknownHost:
-    '{{name}} refers to {{host}}, but no server in the files has that name or address. It is assumed to mean {{master}}.',
-  unknownHost_fix: 'Provide the file that defines this name or address.',
-  unknownHost_container:
-    '{{name}} refers to {{host}}, which looks like the address of a container, but no file assigns that address. Docker can give it to another container at each start. It is assumed to mean {{master}}.',
-  unknownHost_fix_container:
-    'Give the network a subnet, give {{master}} a fixed ipv4_address in it, and use that address. This recreates the network and its containers, so first check that their data is on volumes.',
   unknownMappedHost:
     '{{key}} of {{name}} maps {{host}} to {{address}}, but {{master}} neither has that address nor publishes its port. The connection probably fails, which is not simulated.',
   unknownMappedHost_fix:
     'Remove that entry of {{key}}, or give {{master}} a fixed address and map the name to it.',
-  unknownAnnounced:
-    '{{name}} announces {{address}}, but the files do not show that this address leads to that node alone. If it does not, a failover fails, which is not simulated.',
-  unknownAnnounced_fix:
-    'Announce the node’s own name and port. To announce the address of the machine, publish each announced port, including the bus port of a cluster node.',
   unknownEffect:
     'The value of {{key}} can keep the servers from starting, saving or reaching each other, and its effect is not simulated.',
   unknownEffect_fix:
@@ -168,10 +156,6 @@ export const english = {
     'The NetworkPolicy {{policy}} restricts the pods of {{name}}, and no rule in the files is known to allow their connections with {{peer}} on port {{port}}. Blocked connections are not simulated.',
   unknownNetworkPolicy_fix:
     'Allow that port between these pods, or provide the policy that allows it.',
-  unknownSharedConf:
-    '{{first}} and {{name}} rewrite the same file, {{path}}. A Sentinel stores its ID there, and Sentinels with the same ID ignore each other. This is not simulated.',
-  unknownSharedConf_fix:
-    'Give each Sentinel a file of its own, for example by copying the file into the container before the Sentinel starts.',
   unknownClusterNodes:
     'The command that creates the cluster lists {{listed}} nodes, but only {{servers}} of them could be matched with {{name}}, so the twin is incomplete.',
   unknownClusterNodes_fix: 'Check the running cluster instead.',
@@ -312,10 +296,6 @@ export const english = {
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
-  sharedVolume:
-    '{{first}} and {{name}} write the same files in the shared volume or directory {{volume}}.',
-  sharedVolume_fix:
-    'Give each server a volume or a directory of its own. A server starts empty there, so back up the data first.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
   memoryLimit:
@@ -345,12 +325,6 @@ export const english = {
     'The roles and settings are those that the start-up scripts choose at the first start, with empty volumes.',
   assumeMasterVariable:
     'The value of {{source}} is not known, and is assumed to be the master’s address.',
-  assumeMachineAddress:
-    '{{host}} is assumed to be the address of the machine on which {{master}} publishes its port.',
-  assumeSameDockerHost:
-    'These Compose projects are assumed to share a bridge network, and therefore one machine: {{files}}.',
-  assumeOneHost:
-    'The containers of a Compose file, or the processes of a script, run on one machine.',
   assumePods:
     'The twin gives each pod a machine of its own. slotscope check also tests the worst placement that the files allow.',
   assumeNoZones: 'The files say nothing about zones, so the loss of a zone is not tested.',

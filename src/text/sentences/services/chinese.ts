@@ -11,6 +11,10 @@ export const chinese: Translated<typeof english> = {
     '{{service}} 不是 Pod {{pod}} 的 serviceName 或 subdomain，因此名称 {{host}} 无法解析。',
   serviceDomain_fix:
     '请使用 serviceName 或 subdomain 指定的无头 Service 的名称；如果该 Service 不存在，请创建它。',
+  serviceDomain_missing:
+    'Pod {{pod}} 既没有 serviceName 也没有 subdomain，因此名称 {{host}} 无法解析。',
+  serviceDomain_fix_missing:
+    '请把它的 StatefulSet 的 serviceName 或该 Pod 的 subdomain 设为 {{service}}。Kubernetes 不允许修改 serviceName，因此必须重新创建 StatefulSet 并替换其 Pod。请先确认数据位于持久卷上。',
   serviceOfFirstMaster:
     'Service {{service}} 只选中最初的主节点 {{master}}，因此故障转移后它的客户端无法写入。模拟中的客户端则会向哨兵查询主节点。',
   serviceOfFirstMaster_detail:

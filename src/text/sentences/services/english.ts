@@ -12,6 +12,10 @@ export const english = {
     'The name {{host}} does not resolve, because {{service}} is not the serviceName or subdomain of the pod {{pod}}.',
   serviceDomain_fix:
     'Use the name of the headless Service that serviceName or subdomain states, and create that Service if it is missing.',
+  serviceDomain_missing:
+    'The name {{host}} does not resolve, because the pod {{pod}} has neither a serviceName nor a subdomain.',
+  serviceDomain_fix_missing:
+    'Set serviceName of its StatefulSet, or subdomain of the pod, to {{service}}. Kubernetes cannot change serviceName, so the StatefulSet must be created again, and its pods must be replaced. First check that their data is on persistent volumes.',
   serviceOfFirstMaster:
     'The Service {{service}} selects only {{master}}, which starts as master, so its clients cannot write after a failover. The clients of the twin ask the Sentinels instead.',
   serviceOfFirstMaster_detail:

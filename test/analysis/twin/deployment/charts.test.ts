@@ -203,7 +203,7 @@ describe('a key of the values', () => {
 
 test.each([
   ['{ enabled: true, replicas: 1 }', ['oneProxy']],
-  ['{ enabled: true }', []],
+  ['{ enabled: true }', ['unknownProxy']],
   ['{ replicas: 1 }', []],
 ])('redis-ha with the HAProxy values %s has the problems %j', async (haproxy, codes) => {
   expect((await read(`haproxy: ${haproxy}`, 'redis-ha')).codes).toEqual(codes);

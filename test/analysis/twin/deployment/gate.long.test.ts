@@ -53,7 +53,7 @@ it.each([
 it.each([
   ['example/haproxy-slim', 1, 6_379, ['oneProxy']],
   ['example/twemproxy', 1, 6_379, ['oneProxy']],
-  ['haproxy', 2, 6_379, []],
+  ['haproxy', 2, 6_379, ['unknownProxy']],
   ['haproxy', 1, 443, []],
 ])('the proxy %s with %d pods on port %d has the problems %j', async (image, pods, port, codes) => {
   const proxy = `kind: Deployment

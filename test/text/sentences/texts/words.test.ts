@@ -12,7 +12,7 @@ import { KNOWLEDGE } from '../../../../src/playback/worker/check/readGivenFiles.
 const PROBLEM = /(?:problemAt\(\s*'(?:error|warning)',|untestedAt\()\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. A restart's result words its own finding. */
 const CHOSEN =
-  /'(openClusterBus|fewerDatabases|sentinelReadOnly|sentinelChannel|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|repeatedDirective|shortDownAfter|service(?:Domain|Selector)|(?:replica|sentinel)Password|ignored(?:Priority|NoFailover)|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|NodeLine|OpenSlots|Restart(?:Detached|Exit|Files|Script)|Version(?!Restart)\w*))'/g;
+  /'(openClusterBus|fewerDatabases|sentinelReadOnly|sentinelChannel|sentinelWithoutFile|sharedVolume|unknownSharedConf|containerEnds|scriptSyntax|unknownScript|wrongHost|repeatedDirective|shortDownAfter|service(?:Domain|Selector)|(?:replica|sentinel)Password|ignored(?:Priority|NoFailover)|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|NodeLine|OpenSlots|Restart(?:Detached|Exit|Files|Script)|Version(?!Restart)\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -30,7 +30,7 @@ test('every message key that a parser uses has a string, and no string is unused
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) =>
     key.replace(
-      /(?:_(?:one|other|fix|detail|suspected|isolated|importing|unconfirmed|oldKeys|image|dockerfile|comment|dns|foreign|host|list|largest|clients|noTtl|masterauth|masteruser|assumed|possible|progress|hostname|never|none|failover|mark|newer|misspelt|floating|stated|past|stalled|cancel|rewrite|load|buffer|used|alone|fixedId|pod|container|master|replica|redis\d+|valkey\d+))+$/,
+      /(?:_(?:one|other|fix|detail|suspected|isolated|importing|unconfirmed|oldKeys|image|dockerfile|comment|dns|foreign|host|list|largest|clients|noTtl|masterauth|masteruser|assumed|possible|progress|hostname|never|none|failover|mark|newer|misspelt|floating|stated|past|stalled|cancel|rewrite|load|buffer|used|alone|fixedId|missing|placed|autoscaler|namespace|project|product|single|pod|container|master|replica|redis\d+|valkey\d+))+$/,
       '',
     ),
   );

@@ -3,7 +3,7 @@ import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { isIp, isLoopback } from '../../texts/topology/ReportedAddress.ts';
 import { nearest } from '../Project.ts';
-import type { ClientCall, DirectiveLine } from '../Workload.ts';
+import type { ClientCall, DirectiveLine, Pod } from '../Workload.ts';
 import { monitorsIn, replicaofIn, valueOf, wordsOf, type Member } from './Member.ts';
 
 export interface TargetAddress {
@@ -41,6 +41,25 @@ export function isOwnHost(host: string): boolean {
 /** Docker's first networks are 172.17.0.0/16 to 172.31.0.0/16. The host has the first address, and containers get the next. */
 export function isContainerAddress(host: string): boolean {
   return /^172\.(?:1[7-9]|2\d|3[01])\.0\.(?![01]$)\d+$/.test(host);
+}
+
+/** A name is `[POD.]SERVICE[.NAMESPACE[.svc…]]`. */
+function namespaceIn(host: string, pod: Pod): string | undefined {
+  const labels = host.split('.');
+  return isIp(host) ? undefined : labels[pod.name === labels[0] ? 2 : 1];
+}
+
+/** Whether a name contains another namespace than the one that the pod's manifest states. */
+export function leadsElsewhere(host: string, pod: Pod): boolean {
+  const namespace = namespaceIn(host, pod);
+  if (!pod.namespace || namespace === undefined) return false;
+  return namespace !== pod.namespace && !hasUnknown(namespace + pod.namespace);
+}
+
+/** Whether a connection to this port of the member's machine reaches the member. */
+export function publishes({ pod, port: own }: Member, port: number | null): boolean {
+  const inner = pod.hasHostNetwork ? port : pod.published?.get(port ?? 0);
+  return Boolean(inner) && (own === inner || (own === null && !pod.hasHostNetwork));
 }
 
 export class Directory {
@@ -81,7 +100,10 @@ export class Directory {
     const mayBeMachine = isOwn
       ? isOnHost
       : isIp(host) || hasUnknown(host) || host.startsWith('host.');
-    const published = listening.length === 0 && mayBeMachine ? this.#publishing(port) : [];
+    const published =
+      listening.length === 0 && mayBeMachine
+        ? this.#members.filter((one) => publishes(one, port))
+        : [];
     // A Service may listen on another port than its pods.
     const found =
       [listening, published].find(({ length }) => length > 0) ??
@@ -92,11 +114,6 @@ export class Directory {
       inScope.length > 0 ? inScope : found,
       ({ workload }) => workload.at.file,
     );
-  }
-
-  /** Whether an IP address belongs to no member, so that it can only be that of a machine. */
-  isMachineAddress(host: string): boolean {
-    return isIp(host) && !isOwnHost(host) && !this.#byName.has(host);
   }
 
   #senderOf({ from, scope, at }: ClientCall): Member | undefined {
@@ -112,11 +129,14 @@ export class Directory {
     const labels = host.split('.');
     const named = this.#named(host);
     const stated = named.filter(
-      ({ pod }) => pod.namespace && pod.namespace === labels[pod.name === labels[0] ? 2 : 1],
+      ({ pod }) => pod.namespace && pod.namespace === namespaceIn(host, pod),
     );
     if (stated.length > 0) return stated;
     const isLocal = Boolean(scope) && !isIp(host) && labels.length <= 2;
-    return named.filter(({ pod }) => !isLocal || !pod.namespace || pod.namespace === scope);
+    return named.filter(
+      ({ pod }) =>
+        !pod.namespace || (!leadsElsewhere(host, pod) && (!isLocal || pod.namespace === scope)),
+    );
   }
 
   /** Kubernetes appends a domain to a name. A pod's own name takes precedence over that of a Service. */
@@ -125,12 +145,5 @@ export class Directory {
     const all = this.#byName.get(name) ?? [];
     const exact = all.filter(({ pod }) => pod.name.toLowerCase() === name);
     return exact.length > 0 ? exact : all;
-  }
-
-  #publishing(port: number | null): readonly Member[] {
-    return this.#members.filter(({ pod, port: own }) => {
-      const inner = pod.hasHostNetwork ? port : pod.published?.get(port ?? 0);
-      return Boolean(inner) && (own === inner || (own === null && !pod.hasHostNetwork));
-    });
   }
 }

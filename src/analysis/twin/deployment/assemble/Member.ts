@@ -53,6 +53,11 @@ export function replicaofIn(lines: readonly DirectiveLine[]): DirectiveLine | un
   return line && /\sno\s+one$/i.test(line.text) ? undefined : line;
 }
 
+/** Whether the server can start as a master. */
+export function mayLead({ variants }: Member): boolean {
+  return variants.some((lines) => replicaofIn(lines) === undefined);
+}
+
 export function monitorsIn(lines: readonly DirectiveLine[]): readonly DirectiveLine[] {
   return lines.filter(({ text }) => /^sentinel\s+monitor\s/i.test(text));
 }

@@ -68,6 +68,32 @@ export function announcedAddresses(deployment: TwinDeployment, chosen: Chosen): 
   });
 }
 
+/**
+ * Reports the containers that cannot be reached from the deployment's other Docker hosts. A Sentinel or a cluster node
+ * announces its container's address by default, and every node announces the port on which it listens.
+ */
+export function missingAnnouncements(deployment: TwinDeployment, chosen: Chosen): readonly Fact[] {
+  const members = membersIn(deployment);
+  const machines = new Set(
+    members.flatMap(({ pod }) => (pod.machine?.startsWith('docker:') ? pod.machine : [])),
+  );
+  if (machines.size < 2 || (!deployment.isCluster && deployment.sentinels.length === 0)) return [];
+  return members.flatMap((member) => {
+    const { pod, port, workload, process } = member;
+    const lines = chosen.get(member) ?? [];
+    if (!workload.bridges?.length || port === null || lines.some(isGap)) return [];
+    const prefix = deployment.isCluster ? 'cluster-' : isServer(member) ? 'replica-' : 'sentinel ';
+    const states = (name: string): boolean =>
+      lineOf(lines, `(?:${prefix}|slave-)${name}`) !== undefined;
+    const lacksAddress = prefix !== 'replica-' && !states('announce-ip');
+    const lacksPort = pod.published?.get(port) !== port && !states('announce-(?:tls-)?port');
+    const params = { name: workload.name, prefix, variant: 'missing' };
+    return lacksAddress || lacksPort
+      ? problemAt('warning', 'unknownAnnounced', workload.name, process.at, params)
+      : [];
+  });
+}
+
 /** Notes that clients of a published port are sent on to the addresses of containers. */
 export function notePublishedPorts(deployment: TwinDeployment, chosen: Chosen): readonly Fact[] {
   const { isCluster, sentinels, name } = deployment;
@@ -82,6 +108,8 @@ export function notePublishedPorts(deployment: TwinDeployment, chosen: Chosen): 
   };
   const redirects = isCluster || sentinels.length > 0;
   if (!redirects || !isPublished || !members.filter(isServer).some(isInternal)) return [];
+  // Between Docker hosts, a replica is seen under the address of its machine.
+  if (new Set(members.map(({ pod }) => pod.machine)).size > 1) return [];
   return [fact('noteContainerAddresses', { name, prefix: isCluster ? 'cluster' : 'replica' })];
 }
 

@@ -6,12 +6,11 @@ import { problemAt } from '../problemAt.ts';
 import type { ClientCall } from '../Workload.ts';
 import type { Roles, DeployedShard } from './TwinDeployment.ts';
 import { Directory, targetOf } from './Directory.ts';
+import { joinParts, MASTERS_MIN, type ClusterPart } from './clusterParts.ts';
 import { machineOf } from './machines.ts';
 import { isOfBitnami, NAMED_REPLICA, type Member } from './Member.ts';
 import { folderOf } from '../../../../model/base/paths.ts';
 
-/** The smallest cluster that can fail over, and the smallest that `redis-cli --cluster` creates. */
-export const MASTERS_MIN = 3;
 const ROLE_WORDS =
   /[-_]?(?:(?:master|primary|leader|slave|replica|follower|node|shard)s?|\d+)|-[a-z]$/g;
 
@@ -50,12 +49,38 @@ export function clustersOf(
   const addsReplicas = calls.some(({ args }) =>
     args.some((arg) => /^(?:--cluster-slave|--cluster-replica|--slave|replicate)$/i.test(arg)),
   );
-  return [...clusters].map(([key, nodes]) => {
-    const near = nearest(nodes[0]?.workload.at.file ?? '', open, ({ call }) => call.at.file);
-    const creation =
-      typeof key === 'string' ? (near.find(({ replicas }) => replicas >= 0) ?? near[0]) : key;
-    return clusterOf(nodes, creation, addsReplicas);
-  });
+  // A project that creates a cluster itself, from addresses that are not known, is a whole one.
+  const createsOwn = (nodes: readonly Member[]): boolean =>
+    nodes.length >= MASTERS_MIN &&
+    open.some(
+      ({ call, listed }) => call.scope === nodes[0]?.workload.scope && listed <= nodes.length,
+    );
+  const parts = [...clusters].flatMap(([key, nodes]) =>
+    typeof key === 'string' && !createsOwn(nodes)
+      ? [nodes as readonly Member[] as ClusterPart]
+      : [],
+  );
+  const wholes = [...clusters.values()].filter(
+    (nodes) => !parts.some((part) => part[0] === nodes[0]),
+  );
+  return [...wholes.map((nodes) => ({ nodes, facts: [] })), ...joinParts(parts)].map(
+    ({ nodes, facts }) => {
+      const first = nodes[0] as Member;
+      const near = nearest(first.workload.at.file, open, ({ call }) => call.at.file);
+      const creation =
+        owners.get(first) ??
+        owners.get(familyOf(first)) ??
+        near.find(({ replicas }) => replicas >= 0) ??
+        near[0];
+      const roles = clusterOf(nodes, creation, addsReplicas);
+      // A command that lists as many addresses as the parts have nodes answers the question.
+      const guesses =
+        creation?.listed === nodes.length
+          ? facts.map(({ params }) => fact('assumeOneCluster', params))
+          : facts;
+      return { ...roles, facts: [...guesses, ...roles.facts] };
+    },
+  );
 }
 
 /** Workloads of several pods belong together only if their names differ in no more than a role or a number. */

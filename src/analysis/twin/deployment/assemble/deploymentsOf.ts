@@ -3,7 +3,9 @@ import { quoteArgument } from '../../../../model/base/splitWords.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { checkedCount } from '../Project.ts';
 import type { ClientCall, ResolvedFiles, DeployedWorkload } from '../Workload.ts';
-import { clustersOf, createsCluster, MASTERS_MIN } from './clusters.ts';
+import { MASTERS_MIN } from './clusterParts.ts';
+import { clustersOf, createsCluster } from './clusters.ts';
+import { sortSentinels } from './clusterSentinels.ts';
 import { membersIn, workloadsIn, type TwinDeployment, type Roles } from './TwinDeployment.ts';
 import { Directory, targetOf } from './Directory.ts';
 import { enablesCluster, hasGap, isServer, membersOf, type Member } from './Member.ts';
@@ -31,10 +33,13 @@ export function deploymentsOf(
     isServer(member) &&
     (member.variants.some(enablesCluster) ||
       (hasGap(member) && (calls.some(createsCluster) || isNamedCluster(member))));
-  const found = [
-    ...clustersOf(members.filter(isNode), calls),
-    ...replicationsOf(members.filter((one) => !isNode(one))),
-  ];
+  const nodes = members.filter(isNode);
+  const { others, factsByNode } = sortSentinels(members, new Set(nodes));
+  const clusters = clustersOf(nodes, calls).map((roles) => ({
+    ...roles,
+    facts: [...roles.facts, ...membersIn(roles).flatMap((node) => factsByNode.get(node) ?? [])],
+  }));
+  const found = [...clusters, ...replicationsOf(others)];
   const all = found
     .map(named)
     .toSorted(

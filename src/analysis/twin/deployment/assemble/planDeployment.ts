@@ -14,7 +14,8 @@ import type {
   ServerGroup,
 } from '../../texts/topology/ServerGroup.ts';
 import type { DirectiveLine } from '../Workload.ts';
-import { announcedAddresses } from './announcedAddresses.ts';
+import { announcedAddresses, missingAnnouncements } from './announcedAddresses.ts';
+import { underGuesses } from './guesses.ts';
 import { membersIn, serversIn, workloadsIn, type TwinDeployment } from './TwinDeployment.ts';
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
@@ -70,13 +71,14 @@ export async function planDeployment(
   };
   const watching = sentinelConf(sentinels.flatMap(({ member }) => confs.get(member) ?? []));
   const origin = originOfServers(servers);
-  const facts = distinct([
+  const stated = distinct([
     ...workloadsIn(deployment).flatMap((workload) => workload.facts),
     ...addressFacts(deployment),
     ...settings.facts,
     ...rejected,
     ...startupProblems(deployment, settings.chosen),
     ...announcedAddresses(deployment, settings.chosen),
+    ...missingAnnouncements(deployment, settings.chosen),
     ...linkProblems(deployment, settings.chosen),
     ...settingProblems(deployment, settings.chosen),
     ...findBlockedConnections(deployment, settings.chosen),
@@ -86,6 +88,7 @@ export async function planDeployment(
     ...assumedBuilds(membersIn(deployment)),
     ...floatingTags(membersIn(deployment)),
   ]);
+  const facts = underGuesses(stated, stated, 'stated');
   return {
     source: deployment.at.file,
     mode: isCluster ? 'cluster' : sentinels.length > 0 ? 'sentinel' : 'replication',

@@ -1,25 +1,23 @@
 /** Decides which server replicates from which, and which master each Sentinel monitors. */
 import { hasUnknown } from '../../shell/Unknowns.ts';
-import { fact, type Fact } from '../../texts/TextReading.ts';
-import { isIp } from '../../texts/topology/ReportedAddress.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { areAlternatives } from '../compose/conflicts.ts';
 import { nearest } from '../Project.ts';
 import { problemAt } from '../problemAt.ts';
 import { NO_RULES, type DirectiveLine } from '../Workload.ts';
 import type { Roles, DeployedSentinel } from './TwinDeployment.ts';
-import { addressIn, Directory, isContainerAddress, isOwnHost } from './Directory.ts';
+import { addressIn } from './Directory.ts';
+import { MasterFinder, unknownHost } from './MasterFinder.ts';
 import {
   hasGap,
   isServer,
+  mayLead,
   monitoredName,
   monitorsIn,
   NAMED_REPLICA,
   replicaofIn,
   type Member,
 } from './Member.ts';
-
-function mayLead({ variants }: Member): boolean {
-  return variants.some((lines) => replicaofIn(lines) === undefined);
-}
 
 export function replicationsOf(members: readonly Member[]): readonly Roles[] {
   return new Replication(members).roles();
@@ -28,7 +26,7 @@ export function replicationsOf(members: readonly Member[]): readonly Roles[] {
 class Replication {
   readonly #servers: readonly Member[];
   readonly #sentinels: readonly Member[];
-  readonly #directory: Directory;
+  readonly #finder: MasterFinder;
   readonly #roots: Member[] = [];
   readonly #upstream = new Map<Member, Member>();
   /** The servers whose role is decided at run time. */
@@ -40,7 +38,7 @@ class Replication {
   constructor(members: readonly Member[]) {
     this.#servers = members.filter(isServer);
     this.#sentinels = members.filter((member) => !isServer(member));
-    this.#directory = new Directory(this.#servers);
+    this.#finder = new MasterFinder(members);
   }
 
   roles(): readonly Roles[] {
@@ -87,14 +85,13 @@ class Replication {
   }
 
   #find(line: DirectiveLine, from: Member): readonly Member[] {
-    return this.#directory.find(addressIn(line), from);
+    return this.#finder.find(line, from).servers;
   }
 
-  #assumeMachine(from: Member, line: DirectiveLine | undefined, master: Member): void {
-    const host = line ? addressIn(line).host : '';
-    if (line === undefined || !this.#directory.isMachineAddress(host)) return;
-    const assumed = fact('assumeMachineAddress', { host, master: master.label });
-    this.#report(from, isNeighbour(host, from, master) ? guess(from, line, master) : assumed);
+  /** A server that may be the one at the address has the same open question as the member that uses it. */
+  #reportGuess(from: Member, line: DirectiveLine | undefined): void {
+    const { guess, rivals = [] } = line ? this.#finder.find(line, from) : {};
+    if (guess !== undefined) for (const member of [from, ...rivals]) this.#report(member, guess);
   }
 
   /** Places a server whose configuration shows its role. A name for several pods means the first that may be a master. */
@@ -108,7 +105,7 @@ class Replication {
     if (mayLead(server)) this.#open.add(server);
     if (target === undefined || target === server) return false;
     this.#upstream.set(server, target);
-    this.#assumeMachine(server, lines[0], target);
+    this.#reportGuess(server, lines[0]);
     return true;
   }
 
@@ -144,7 +141,7 @@ class Replication {
     else if (line && isOwnReplica)
       this.#report(server, problemAt('error', 'ownReplica', name, line.at, { name: server.label }));
     else if (line && master && !this.#absent.has(master))
-      this.#report(server, guess(server, line, master));
+      this.#report(server, unknownHost(server, line, master));
   }
 
   #likelyMaster(from: Member, line: DirectiveLine | undefined): Member | undefined {
@@ -157,7 +154,10 @@ class Replication {
       (root: Member) => [...this.#upstream.values()].includes(root),
       (root: Member) => /master|primary|leader/i.test(root.label),
     ];
-    const near = nearest(at.file, this.#roots, ({ workload }) => workload.at.file);
+    const possible = this.#roots.filter(
+      ({ workload }) => !areAlternatives(from.workload, workload),
+    );
+    const near = nearest(at.file, possible, ({ workload }) => workload.at.file);
     return preferences.reduce(
       (roots, test) => (roots.some(test) ? roots.filter(test) : roots),
       near,
@@ -234,9 +234,9 @@ class Replication {
         found ?? beside ?? this.#likelyMaster(member, own[0]) ?? this.#absentMaster(member, own[0]);
       const master = masters.get(server) ?? server;
       const stated = own.every((line) => !hasUnknown(addressIn(line).host)) ? own[0] : undefined;
-      if (found !== undefined) this.#assumeMachine(member, stated, found);
+      if (found !== undefined) this.#reportGuess(member, stated);
       if (found === undefined && stated !== undefined && !this.#absent.has(master))
-        this.#report(member, guess(member, stated, master));
+        this.#report(member, unknownHost(member, stated, master));
       if (
         stated !== undefined &&
         found !== undefined &&
@@ -257,30 +257,6 @@ class Replication {
     const names = lines.length === 0 ? [monitoredName(undefined)] : lines.map(monitoredName);
     return { member, masters: new Map([...new Set(names)].map((name) => [name, masterOf(name)])) };
   }
-}
-
-/** Whether an address seems to be that of a container on the same Docker host. */
-function isNeighbour(host: string, { pod }: Member, master: Member): boolean {
-  const isBridged = Boolean(pod.networks?.length) && pod.machine !== undefined;
-  return isBridged && pod.machine === master.pod.machine && isContainerAddress(host);
-}
-
-/** An address that the files do not define is an error if they define all others. */
-function guess(from: Member, line: DirectiveLine, master: Member): Fact {
-  const { workload } = from;
-  const { host } = addressIn(line);
-  const isLocal = isOwnHost(host) || (!isIp(host) && /^[^.]+$|\.svc(?:\.|$)/.test(host));
-  const isWrong =
-    isLocal && master.workload.knowsAllHosts === true && master.workload.scope === workload.scope;
-  const variant = isNeighbour(host, from, master) ? 'container' : '';
-  const params = { name: workload.name, host, master: master.label, variant };
-  return problemAt(
-    isWrong ? 'error' : 'warning',
-    isWrong ? 'wrongHost' : 'unknownHost',
-    workload.name,
-    line.at,
-    params,
-  );
 }
 
 /** Masters belong to one deployment if they are pods of one workload or share a Sentinel. */

@@ -79,6 +79,7 @@ function brokenName({ host, service, member }: ServiceName): Fact | undefined {
   if (member === undefined) return undefined;
   if (!selects(service, member.pod)) return error('serviceSelector', 'pod');
   const { subdomain } = member.pod;
+  if (subdomain === '') return error('serviceDomain', 'missing');
   return subdomain && subdomain !== service.name ? error('serviceDomain', '') : undefined;
 }
 

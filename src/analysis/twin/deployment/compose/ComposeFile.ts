@@ -9,6 +9,7 @@ import {
   type PlacedVariables,
   type VariableSources,
 } from '../../../../model/formats/compose/variables.ts';
+import { baseName, folderOf } from '../../../../model/base/paths.ts';
 import type { Tree } from '../../../../model/formats/yaml/Tree.ts';
 import { fact } from '../../texts/TextReading.ts';
 import type { Project } from '../Project.ts';
@@ -25,6 +26,8 @@ export function isCompose(root: Tree): boolean {
 
 export class ComposeFile {
   readonly root: Tree;
+  /** The name of the project, which Compose derives from the folder by default. */
+  readonly name: string;
   readonly variables: PlacedVariables;
   readonly sources: VariableSources;
   /** The variables that the Redis services' strings use without a value, by the place of the string. */
@@ -53,6 +56,11 @@ export class ComposeFile {
       onExpanded: (text) => secrets.read(text),
     });
     this.root = this.#layers.root;
+    const folder = baseName(folderOf(layers[0]?.at.file ?? ''));
+    this.name =
+      this.variables.get('COMPOSE_PROJECT_NAME')?.value ||
+      this.root.get('name').peek ||
+      folder.toLowerCase().replaceAll(/[^\w-]/g, '');
   }
 
   /** Compose also takes variables from the shell that runs it, so one without a value is unknown. */

@@ -1,24 +1,12 @@
 /** Puts Compose projects on one machine if they share a bridge network, which exists on only one Docker host. */
-import { baseName, folderOf } from '../../../../model/base/paths.ts';
 import { networksOf } from '../../../../model/formats/compose/serviceKeys.ts';
 import type { Tree } from '../../../../model/formats/yaml/Tree.ts';
 import { fact } from '../../texts/TextReading.ts';
 import { isContainerAddress, masterHostsOf } from '../assemble/Directory.ts';
 import { membersOf } from '../assemble/Member.ts';
 import type { DeployedWorkload, BridgeNetwork, ResolvedFiles } from '../Workload.ts';
+import { withConflicts } from './conflicts.ts';
 import type { Stack } from './Stack.ts';
-
-/** Compose derives the default name from the folder. */
-export function projectNameOf({ compose, file }: Stack): string {
-  const stated =
-    compose.variables.get('COMPOSE_PROJECT_NAME')?.value || compose.root.get('name').peek;
-  return (
-    stated ||
-    baseName(folderOf(file))
-      .toLowerCase()
-      .replaceAll(/[^\w-]/g, '')
-  );
-}
 
 /** Returns the networks of a service that are or may be bridge networks. */
 export function readBridges(service: Tree, stack: Stack): readonly BridgeNetwork[] {
@@ -32,15 +20,17 @@ export function readBridges(service: Tree, stack: Stack): readonly BridgeNetwork
     const isExternal = network.get('external').isMap || network.get('external').peek === 'true';
     const name = network.get('external.name').peek || network.get('name').peek;
     if (name !== '' || isExternal) return [{ name: name || key, isExternal }];
-    return [{ name: `${projectNameOf(stack)}_${key}`, suffix: `_${key}`, isExternal }];
+    return [{ name: `${stack.compose.name}_${key}`, suffix: `_${key}`, isExternal }];
   });
 }
 
 export function colocateProjects({ workloads, calls }: ResolvedFiles): ResolvedFiles {
-  let all = workloads;
+  let all = withConflicts(workloads);
   for (const at of workloads.keys()) {
     const own = all[at] as DeployedWorkload;
-    const others = all.filter(({ scope, bridges }) => scope !== own.scope && bridges?.length);
+    const others = all.filter(
+      ({ scope, bridges }) => scope !== own.scope && bridges?.length && !own.conflicts?.has(scope),
+    );
     const joined = others.find((other) => sharesNetwork(own, other, isJoined));
     const named = (other: DeployedWorkload): boolean =>
       sharesNetwork(own, other, mayBeSame) && refersTo(own, other, all);

@@ -1,11 +1,16 @@
 /** Decides which Compose files are layers of one project. */
+import { problemAt } from '../problemAt.ts';
 import { stacksOf } from '../stacks.ts';
+import type { Fact } from '../../texts/TextReading.ts';
+import { claimsOf, DEFAULT_FILE } from './conflicts.ts';
 import type { Tree } from '../../../../model/formats/yaml/Tree.ts';
 import { folderOf, baseName } from '../../../../model/base/paths.ts';
 
 type Stack = readonly Tree[];
 
-const DEFAULT = /^(?:docker-)?compose(\.override)?\.ya?ml$/;
+/** Matches what tells the files of several machines apart, as in `node-2.yml` or `compose.replica.yml`. */
+const MACHINE_WORDS =
+  /master|primary|slave|replica|secondary|standby|sentinel|[\d._-]|(?<=[._-])[a-z](?=\.)/gi;
 
 /** @param isOrdered whether the user has named a file. A file that another one includes or extends is no project. */
 export function composeStacks(
@@ -24,14 +29,56 @@ export function composeStacks(
         (one) => one.at.file !== at.file && baseName(one.peek) === baseName(at.file),
       ),
   );
+  const named = own.filter(isOrdered);
+  const ofMachines = named.filter((one) => named.some((other) => areOfTwoMachines(one, other)));
   const found = own.filter((one) => !isOrdered(one));
   const folders = [...new Set(found.map(({ at }) => folderOf(at.file)))];
   return [
-    ...namedStacks(own.filter(isOrdered)),
+    ...namedStacks(named.filter((one) => !ofMachines.some((other) => haveOneStem(one, other)))),
+    ...named
+      .filter((one) => ofMachines.some((other) => haveOneStem(one, other)))
+      .map((one) => [one]),
     ...folders.flatMap((folder) =>
       stacksInFolder(found.filter(({ at }) => folderOf(at.file) === folder)),
     ),
   ];
+}
+
+/**
+ * Asks about a service that a folder's second file defines completely. That file may replace the first one,
+ * and not change it.
+ *
+ * @param isOrdered whether the user has named the files, and thus stated that they are layers
+ */
+export function overrideFacts(
+  name: string,
+  [base, top]: Stack,
+  isOrdered: boolean,
+): readonly Fact[] {
+  if (base === undefined || top === undefined || isOrdered) return [];
+  const service = top.get('services').child(name);
+  if (!service.isPresent || !isComplete(top) || /override/i.test(baseName(top.at.file))) return [];
+  const params = { name, base: baseName(base.at.file), override: baseName(top.at.file) };
+  return [problemAt('warning', 'unknownOverride', name, service.at, params)];
+}
+
+function isComplete(file: Tree): boolean {
+  return file.get('services').children.every((one) => one.has('image', 'build', 'extends'));
+}
+
+function haveOneStem(a: Tree, b: Tree): boolean {
+  const stemOf = ({ at }: Tree): string => baseName(at.file).replaceAll(MACHINE_WORDS, '');
+  return folderOf(a.at.file) === folderOf(b.at.file) && stemOf(a) === stemOf(b);
+}
+
+/** Merging such files would replace one machine's server by the other's, or publish one port twice. */
+function areOfTwoMachines(a: Tree, b: Tree): boolean {
+  const isCandidate = (one: Tree): boolean =>
+    isComplete(one) && !DEFAULT_FILE.test(baseName(one.at.file));
+  if (a === b || !haveOneStem(a, b) || !isCandidate(a) || !isCandidate(b)) return false;
+  const usedBy = (file: Tree): ReadonlySet<string> =>
+    new Set(file.get('services').entries.flatMap(([name, one]) => [name, ...claimsOf(one)]));
+  return !usedBy(a).isDisjointFrom(usedBy(b));
 }
 
 /** Whether a file only changes services of another: it lacks an image, or has only some of that file's services. */
@@ -40,7 +87,7 @@ function isOverrideOf(base: Tree, file: Tree): boolean {
   const own = file.get('services').entries;
   const isPart =
     own.length < all.length && own.every(([name]) => all.some(([other]) => other === name));
-  return isPart || own.some(([, service]) => !service.has('image', 'build', 'extends'));
+  return isPart || !isComplete(file);
 }
 
 /** A complete file in another folder is another project, such as that of another machine. */
@@ -61,7 +108,7 @@ function namedStacks(files: readonly Tree[]): readonly Stack[] {
 
 /** `docker compose up` uses the default file with its override file. Any other override is given with `-f`. */
 function stacksInFolder(files: readonly Tree[]): readonly Stack[] {
-  const roleOf = ({ at }: Tree) => DEFAULT.exec(baseName(at.file));
+  const roleOf = ({ at }: Tree) => DEFAULT_FILE.exec(baseName(at.file));
   const base =
     files.find((file) => roleOf(file) !== null && !roleOf(file)?.[1]) ??
     files.find((file) => !isOverrideOf(file, file));

@@ -8,13 +8,13 @@ import {
 } from '../container/Container.ts';
 import { canWriteNamedVolume, startsAsRoot } from '../container/volumeAccess.ts';
 import type { Project } from '../Project.ts';
-import type { ServerStorage } from '../Workload.ts';
+import type { ServerStorage, SharedPath } from '../Workload.ts';
 import type { Tree } from '../../../../model/formats/yaml/Tree.ts';
 import { listOf } from '../../../../model/formats/yaml/Tree.ts';
 import { servicesOf, withMapOf } from '../../../../model/formats/compose/layers.ts';
 import type { ComposeFile } from './ComposeFile.ts';
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
-import { hostVolume } from './hostVolume.ts';
+import { hostPathOf, hostVolume } from './hostVolume.ts';
 import { imageBeside, imageOfFolder } from './imageBeside.ts';
 import { variablesIn } from '../../../../model/formats/compose/variables.ts';
 import { splitCommand } from '../../../../model/formats/compose/splitCommand.ts';
@@ -52,7 +52,7 @@ export function containerOfService(
       ...grantedFiles(service, 'secrets', compose, project),
     ],
     storage: new Map(
-      service.get('volumes').items.map((item) => storageOf(item, compose, identity)),
+      service.get('volumes').items.map((item) => storageOf(item, compose, identity, project)),
     ),
     folder: service.get('working_dir').text() ?? image.folder,
     ...(image.build.length > 0 && { build: image.build }),
@@ -115,16 +115,31 @@ function filesOfVariables(
 
 function storageOf(
   item: Tree,
-  { root }: ComposeFile,
+  compose: ComposeFile,
   identity: Pick<Container, 'image' | 'user'>,
+  project: Project,
 ): readonly [string, ServerStorage] {
   const { source, target: path, isNamed, isReadOnly } = volumeOf(item);
-  const types = [item.get('type'), root.get('volumes').child(source).get('driver_opts.type')];
+  const definition = compose.root.get('volumes').child(source);
+  const types = [item.get('type'), definition.get('driver_opts.type')];
   const volume = types.some(({ peek }) => peek === 'tmpfs') ? 'none' : 'persistent';
   const isPermitted = isNamed ? canWriteNamedVolume(identity) : startsAsRoot(identity);
   const mayRefuseWrites = !isPermitted || isReadOnly;
-  const shared = joinPath('', source) || undefined;
+  const shared = isNamed
+    ? namedVolume(source, definition, compose)
+    : { path: hostPathOf(compose.baseOf(item), source, project), isLocal: true };
   return [joinPath('/', path), { at: item.at, volume, shared, mayRefuseWrites }];
+}
+
+/** Docker prefixes a volume's key with the name of its project. No other container mounts an anonymous volume. */
+function namedVolume(key: string, definition: Tree, compose: ComposeFile): SharedPath | undefined {
+  if (key === '') return undefined;
+  const prefix = definition.has('external') || compose.name === '' ? '' : `${compose.name}_`;
+  const path = definition.get('external.name').peek || definition.get('name').peek || prefix + key;
+  const isRemote =
+    !/^(?:local)?$/.test(definition.get('driver').peek) ||
+    /^(?:nfs|cifs)/.test(definition.get('driver_opts.type').peek);
+  return { path, isLocal: !isRemote };
 }
 
 function mountOf(item: Tree, compose: ComposeFile, project: Project): readonly Mount[] {

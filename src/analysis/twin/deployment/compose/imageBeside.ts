@@ -49,7 +49,8 @@ export function imageBeside(image: string, at: Place, project: Project): BuiltIm
 
 /** Names the unused Dockerfiles of servers in a finding about an unknown image, because one of them may build it. */
 export function withUnusedDockerfiles(found: Fact, project: Project): Fact {
-  const isOfImage = found.code === 'unknownImage' || found.params['variant'] === 'image';
+  const { variant } = found.params;
+  const isOfImage = (found.code === 'unknownImage' && variant !== 'product') || variant === 'image';
   const unused = isOfImage
     ? serverDockerfilesIn(project).filter(({ name }) => !project.used.has(name))
     : [];

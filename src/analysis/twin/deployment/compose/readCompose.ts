@@ -20,7 +20,10 @@ import { addSentinels } from './addSentinels.ts';
 import { ComposeFile } from './ComposeFile.ts';
 import { servicesOf } from '../../../../model/formats/compose/layers.ts';
 import { containerOfService } from './containerOfService.ts';
-import { projectNameOf, readBridges } from './colocateProjects.ts';
+import { readBridges } from './colocateProjects.ts';
+import { composeProxyFacts } from './composeProxyFacts.ts';
+import { overrideFacts } from './composeStacks.ts';
+import { claimsOf } from './conflicts.ts';
 import { countKeyOf, scalingOf } from './scaling.ts';
 import type { Stack } from './Stack.ts';
 import { supervised } from './supervised.ts';
@@ -38,7 +41,12 @@ const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* crede
 /** Only this many ports of a published range are read. */
 const RANGE_MAX = 32;
 
-export function readCompose(layers: readonly Tree[], project: Project): ResolvedFiles {
+/** @param isOrdered whether the user has named the files */
+export function readCompose(
+  layers: readonly Tree[],
+  project: Project,
+  isOrdered: boolean,
+): ResolvedFiles {
   const compose = new ComposeFile(layers, project);
   const services = compose.activeServices();
   const isSwarm =
@@ -58,12 +66,22 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
     file: layers.at(-1)?.at.file ?? '',
   };
   const layered = layerFacts(layers);
+  const containers = services.map(([name, service]) => ({
+    service,
+    container: supervised(containerOfService(name, service, compose, project), service, stack),
+  }));
   const { workloads, calls } = joinResolved(
-    services.map(([name, service]) => readService(name, service, stack)),
+    containers.map(({ container, service }) => readService(container, service, stack)),
   );
+  for (const { container, service } of containers)
+    if (!workloads.some(({ name }) => name === container.name))
+      project.facts.push(...composeProxyFacts(container, service, stack, workloads));
   return {
     calls,
-    workloads: workloads.map((one) => ({ ...one, facts: [...layered, ...one.facts] })),
+    workloads: workloads.map((one) => ({
+      ...one,
+      facts: [...layered, ...overrideFacts(one.name, layers, isOrdered), ...one.facts],
+    })),
   };
 }
 
@@ -76,18 +94,21 @@ function isStackDeployed(layers: readonly Tree[], { files }: Project): boolean {
   return layers.some(({ at }) => names.has(baseName(at.file)));
 }
 
-function networkOf(service: Tree): Pick<Pod, 'hasHostNetwork' | 'published' | 'networks'> {
+function networkOf(
+  service: Tree,
+): Pick<Pod, 'hasHostNetwork' | 'published' | 'publishedOn' | 'networks'> {
   const modes = [service.get('network_mode').text(), service.get('net').text()];
   return {
     hasHostNetwork: modes.some((mode) => mode && mode !== 'bridge'),
     published: publishedPorts(service.get('ports')),
+    publishedOn: service.get('ports').items.flatMap((item) => portOf(item).ip || []),
     networks: networksOf(service),
   };
 }
 
-function readService(name: string, service: Tree, stack: Stack): ResolvedFiles {
+function readService(container: Container, service: Tree, stack: Stack): ResolvedFiles {
   const { project, compose, isSwarm, file } = stack;
-  const container = supervised(containerOfService(name, service, compose, project), service, stack);
+  const { name } = container;
   const count = countKeyOf(service, stack);
   const isGlobal = isSwarm && service.get('deploy.mode').peek === 'global';
   const copies = count.count() ?? (isGlobal ? ASSUMED_MACHINES : 1);
@@ -127,6 +148,7 @@ function readService(name: string, service: Tree, stack: Stack): ResolvedFiles {
     pods,
     placement,
     bridges: readBridges(service, stack),
+    claims: claimsOf(service),
     ...scalingOf(service, stack),
     knowsAllHosts: !hasOutsideHosts(service, compose),
     resize: (size: DeploymentSize, now: DeploymentSize) =>
@@ -170,7 +192,7 @@ function noteOther(container: Container, service: Tree, { facts }: Project): voi
 }
 
 function namesOf(name: string, service: Tree, stack: Stack, number: number): readonly string[] {
-  const project = projectNameOf(stack);
+  const project = stack.compose.name;
   const links = stack.services.flatMap(([, other]) =>
     other.get('links').items.map(({ peek }) => peek.split(':')),
   );

@@ -119,7 +119,10 @@ export function storageAt(
   return (
     volume && {
       ...volume,
-      shared: volume.shared && joinPath(volume.shared, pathInside(path ?? '', folder) ?? ''),
+      shared: volume.shared && {
+        ...volume.shared,
+        path: joinPath(volume.shared.path, pathInside(path ?? '', folder) ?? ''),
+      },
     }
   );
 }

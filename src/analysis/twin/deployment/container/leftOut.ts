@@ -24,6 +24,23 @@ const CONF_FILE = /(?:redis|valkey|sentinel)[^/]{0,255}\.conf$/;
 const TOOL =
   /exporter|metrics|commander|insight|admin|manager|browser|dashboard|proxy|operator|monitor|shake|dump|worker|consumer|producer|(?:^|[-_ ])(?:g?ui|stat|app|api|web|http|demo)(?:[-_ \d]|$)/i;
 
+/** These servers speak the protocol of Redis, and are not simulated. */
+const OTHER_PRODUCT =
+  /^(?:bitnami-)?(keydb|dragonfly|garnet|kvrocks|redict|pika|pikiwidb|tendis)(?:db|plus|[-_](?:alpine|server|cluster))?$/;
+
+/** Returns the name of the server in an image, if that is neither Redis nor Valkey. */
+export function otherProductOf(image: string): string | undefined {
+  return OTHER_PRODUCT.exec(repositoryOf(image).toLowerCase())?.[1];
+}
+
+export function isServerImage(image: string): boolean {
+  return imageOf(image).family !== 'other' || otherProductOf(image) !== undefined;
+}
+
+function repositoryOf(image: string): string {
+  return baseName(image).replace(/[:@].*/s, '');
+}
+
 /**
  * Names a container that could be taken for a server. With an unknown image, one that has a server's
  * name, options or configuration file gives a warning.
@@ -36,7 +53,13 @@ export function leftOut(
   isUnseen: boolean,
   isProbed = false,
 ): readonly Fact[] {
-  const { name, image, at } = container;
+  const { name, image, at, argv, options = [] } = container;
+  const product = otherProductOf(image);
+  const isClient = [...argv, ...options]
+    .slice(0, 1)
+    .some(({ text }) => /-(?:cli|benchmark)$/.test(text));
+  if (product !== undefined && !isClient)
+    return [untestedAt('unknownImage', name, at, { name, product, variant: 'product' })];
   const isNamed = /redis|valkey|sentinel/i.test(`${name} ${image}`);
   if (isProbed || mayServe(container, isNamed && isUnseen))
     return [untestedAt('unknownImage', name, at, { name })];
@@ -51,7 +74,7 @@ function mayServe(container: Container, isUnseen: boolean): boolean {
   if (isUnknown && has(SERVER_OPTION) && !has(CLIENT_OPTION)) return true;
   if (argv.length > 0 || NAMESAKE.test(image)) return false;
   const paths = [...mounts.map(({ path }) => path), ...options.map(({ text }) => text)];
-  const repository = baseName(image).replace(/[:@].*/s, '');
+  const repository = repositoryOf(image);
   const isNamed = isUnseen || /redis|valkey/i.test(repository);
   const hasServerImage = isNamed && !TOOL.test(`${repository} ${name}`);
   const isSuspect = hasServerImage || paths.some((path) => CONF_FILE.test(path));

@@ -20,7 +20,7 @@ export function namespaceOf(resource: Tree): string {
 }
 
 /** A resource without a namespace gets that of the command that applies it. */
-function mayShareNamespace(a: string, b: string): boolean {
+export function mayShareNamespace(a: string, b: string): boolean {
   return a === b || a === '' || b === '';
 }
 

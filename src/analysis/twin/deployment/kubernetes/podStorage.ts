@@ -49,7 +49,9 @@ export function podStorage(
       persist: () => addClaim(owner, name, access),
       mayRefuseWrites:
         mount.get('readOnly').peek === 'true' || (ignoresGroup ? !isRoot : lacksGroup),
-      shared: claim ? joinPath(claim, mount.get('subPath').peek) : undefined,
+      shared: claim
+        ? { path: joinPath(claim, mount.get('subPath').peek), isLocal: false }
+        : undefined,
     };
     return [joinPath('/', mount.get('mountPath').peek), storage] as const;
   });

@@ -1,7 +1,7 @@
 /** Resolves the workloads of Kubernetes manifests, and the pods that `kubectl get` lists. */
 import { NODES_MAX } from '../../../../model/protocol/limits.ts';
 import type { Fact } from '../../texts/TextReading.ts';
-import { leftOut } from '../container/leftOut.ts';
+import { isServerImage, leftOut, otherProductOf } from '../container/leftOut.ts';
 import { startPod, type StartedPod } from '../container/startPod.ts';
 import { secondsAt } from '../lifecycle/readProbe.ts';
 import { delayedPodStartMs, isSplitBrainFix } from '../lifecycle/splitBrainFix.ts';
@@ -23,7 +23,6 @@ import { podPlacement } from './podPlacement.ts';
 import { proxyFacts } from './proxyFacts.ts';
 import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
 import { readServices, selects, selectsByOrdinal, type PodService } from './services.ts';
-import { imageOf } from '../../../../model/formats/compose/imageNames.ts';
 
 const CONTROLLERS =
   /^(?:StatefulSet|Deployment|ReplicaSet|ReplicationController|DaemonSet|DeploymentConfig|Job)$/;
@@ -67,7 +66,7 @@ export function readManifests(
       !isTest &&
       !isManaged(resource) &&
       !NO_SERVERS.test(kind) &&
-      hasServerImage(resource)
+      (hasServerImage(resource) || otherProductOf(kind))
     ) {
       const name = nameOf(resource);
       project.facts.push(untestedAt('unknownPart', name, resource.at, { name: `${kind} ${name}` }));
@@ -96,7 +95,7 @@ export function readManifests(
 
 function hasServerImage(tree: Tree): boolean {
   return (
-    tree.entries.some(([key, { peek }]) => key === 'image' && imageOf(peek).family !== 'other') ||
+    tree.entries.some(([key, { peek }]) => key === 'image' && isServerImage(peek)) ||
     tree.children.some(hasServerImage)
   );
 }
@@ -190,7 +189,8 @@ function readWorkload(
   const { owner } = first;
   const pilot = start(name, first, 0, resources, project);
   if (pilot.processes.length === 0 || kindOf(owner) === 'Job') {
-    const [container] = podContainers({ ...first, resources, project }).containers;
+    const { containers } = podContainers({ ...first, resources, project });
+    const container = containers.find(({ image }) => otherProductOf(image)) ?? containers[0];
     const problems = pilot.facts.filter(({ severity }) => severity !== undefined);
     if (container !== undefined && kindOf(owner) !== 'Job')
       project.facts.push(
@@ -225,7 +225,7 @@ function readWorkload(
     ),
     services,
     network: readNetworkRules(resources, owner),
-    facts: [...started.flatMap(({ facts }) => facts), ...factsOf(name, instances, resources)],
+    facts: [...started.flatMap(({ facts }) => facts), ...factsOf(name, instances)],
   };
   return { workloads: [workload], calls: started.flatMap(({ calls }) => calls) };
 }
@@ -303,19 +303,9 @@ function withExclusivePorts(
   return isExclusive ? { ...placement, rules: [...placement.rules, rule] } : placement;
 }
 
-function factsOf(
-  name: string,
-  instances: readonly Instance[],
-  resources: Resources,
-): readonly Fact[] {
+function factsOf(name: string, instances: readonly Instance[]): readonly Fact[] {
   const [{ owner, spec, running }] = instances as [Instance];
-  const scalers = [
-    ...resources.ofKind('HorizontalPodAutoscaler', owner),
-    ...resources.ofKind('ScaledObject', owner),
-  ];
-  const scaler = scalers.find((one) => one.get('spec.scaleTargetRef.name').peek === name);
-  const isGuessed =
-    scaler !== undefined || (kindOf(owner) === 'DaemonSet' && running === undefined);
+  const isGuessed = kindOf(owner) === 'DaemonSet' && running === undefined;
   const stopped = instances.flatMap((one) => {
     const phase = one.running?.get('status.phase');
     return phase?.peek && phase.peek !== 'Running'
@@ -330,7 +320,7 @@ function factsOf(
   return [
     ...(isGuessed
       ? [
-          problemAt('warning', 'unknownCount', name, (scaler ?? owner).at, {
+          problemAt('warning', 'unknownCount', name, owner.at, {
             name,
             count: instances.length,
           }),

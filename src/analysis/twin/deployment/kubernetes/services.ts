@@ -84,7 +84,10 @@ export function selectsByOrdinal({ selector }: PodService): boolean {
   return selector.some(([key]) => /\/pod-(?:name|index)$/.test(key));
 }
 
-/** A sidecar with the right to change pods can move a label to the new master, and an operator or a release creates pods of its own. */
+/**
+ * A sidecar with the right to change pods can move a label to the new master. That right comes from a rule, or from
+ * one of Kubernetes's built-in roles. An operator or a release creates pods of its own.
+ */
 function mayLabelPods(resource: Tree): boolean {
   const hasAny = (list: Tree, words: RegExp): boolean =>
     list.items.some(({ peek }) => words.test(peek));
@@ -93,6 +96,7 @@ function mayLabelPods(resource: Tree): boolean {
     hasAny(rule.get('verbs'), /^(?:patch|update|\*)$/);
   return (
     /^(?:Redis|Valkey|HelmRelease$|Application$|Cluster$)/.test(kindOf(resource)) ||
-    resource.get('rules').items.some(grantsPatch)
+    resource.get('rules').items.some(grantsPatch) ||
+    /^(?:edit|admin|cluster-admin)$/.test(resource.get('roleRef.name').peek)
   );
 }

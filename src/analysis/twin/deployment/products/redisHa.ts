@@ -5,6 +5,7 @@ import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement, skewRule, topologyAt } from '../kubernetes/podPlacement.ts';
 import { delayedPodStartMs } from '../lifecycle/splitBrainFix.ts';
 import { problemAt } from '../problemAt.ts';
+import { unknownProxy } from '../proxies.ts';
 import type {
   DirectiveLine,
   Placement,
@@ -135,10 +136,12 @@ function containerOf(
 /** With HAProxy, the clients reach the master only through its pods. */
 function proxyFacts({ name, values }: ProductRelease): readonly Fact[] {
   const count = values.get('haproxy.replicas');
-  const isSingle =
-    values.get('haproxy.enabled').flag() && (isRemoved(count) || count.count() === 1);
+  const enabled = values.get('haproxy.enabled');
+  if (!enabled.flag()) return [];
   const params = { name: `${name}-haproxy`, key: count.path };
-  return isSingle ? [problemAt('error', 'oneProxy', params.name, count.at, params)] : [];
+  return isRemoved(count) || count.count() === 1
+    ? [problemAt('error', 'oneProxy', params.name, count.at, params)]
+    : [unknownProxy(params.name, enabled.at)];
 }
 
 /** Returns the key of a hook that differs from the chart's, or that removes it. */
