@@ -7,6 +7,8 @@ import { failedProbes } from './reachability/failedProbes.ts';
 import { collectAddressFacts } from './reachability/AddressFacts.ts';
 import { withQuestions } from './reachability/withQuestions.ts';
 import { withReachability } from './reachability/withReachability.ts';
+import { withSelfDemotions } from './reachability/withSelfDemotions.ts';
+import { findOwnListings } from './sentinelConf/ownListings.ts';
 import { stateProblems } from './stateProblems.ts';
 import { about, fact, type Fact, type SourceFacts } from './TextReading.ts';
 import { addressText } from './topology/ReportedAddress.ts';
@@ -49,10 +51,14 @@ export function problemsOf(gathered: Gathered): readonly TextProblem[] {
     })),
     ...settings.flatMap((one) => openClusterBus(one, onlyRelease(gathered))),
     ...sharedSentinelIds(sentinelConfs),
+    ...sentinelConfs.flatMap(({ kind, source, conf }) =>
+      kind === 'conf' ? [{ source, facts: findOwnListings(conf) }] : [],
+    ),
     ...stateProblems(gathered),
   ];
-  const stated = withoutConsequences(oneForEachReplica(problemsIn(texts)), gathered.parts);
   const facts = collectAddressFacts(gathered);
+  const found = withoutConsequences(oneForEachReplica(problemsIn(texts)), gathered.parts);
+  const stated = withSelfDemotions(found, gathered, facts);
   const all = [...stated, ...problemsIn(failedProbes(stated, gathered, facts))];
   const problems = withQuestions(withReachability(all, gathered, facts), gathered, facts);
   return ['error', 'warning'].flatMap((wanted) =>

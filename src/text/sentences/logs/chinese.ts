@@ -1,12 +1,14 @@
 import type { Translated } from '../../i18n/Translated.ts';
 import type { english } from './english.ts';
 import { chinese as failover } from './failoverChinese.ts';
+import { chinese as ownReplica } from './ownReplicaChinese.ts';
 import { chinese as persistence } from './persistenceChinese.ts';
 import { chinese as replication } from './replicationChinese.ts';
 import { chinese as replies } from './repliesChinese.ts';
 
 export const chinese: Translated<typeof english> = {
   ...failover,
+  ...ownReplica,
   ...persistence,
   ...replication,
   ...replies,

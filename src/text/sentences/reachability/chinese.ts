@@ -25,7 +25,7 @@ export const chinese: Translated<typeof english> = {
     '命令得到了回复。除非故障刚刚结束，否则节点之间存在网络分区或防火墙，或者宣告的地址有误。节点拒绝哨兵的密码时，哨兵也会把它标记为下线。',
   nodeRunning_fix: `请修复它们之间的网络；在集群中还包括总线端口（默认是客户端端口加 10 000）。如果集群节点的地址变了，请对每个节点发送 CLUSTER MEET。不要提升或重启节点，因为另一侧可能正在接受写入。${definitions.clusterMeet}`,
   nodeRunningSentinel_fix:
-    '请修复哨兵与 {{nodes}} 之间的网络。如果从哨兵所在的机器能够连接，请比较哨兵的密码与该节点要求的密码。不要提升或重启节点，因为另一侧可能正在接受写入。',
+    '如果是主节点，请先确认它的 INFO 显示 role:master，因为它变成从节点时哨兵同样会把它标记为下线。请修复哨兵与 {{nodes}} 之间的网络。如果从哨兵所在的机器能够连接，请比较哨兵的密码与该节点要求的密码。不要提升或重启节点，因为另一侧可能正在接受写入。',
   nodePasswordOrNetwork_other: '{{nodes}} 正在运行，但哨兵无法登录或无法连通。',
   nodePasswordOrNetwork_detail:
     'PING 得到的回复是 NOAUTH，说明需要密码。哨兵对主节点及其所有从节点使用同一个 auth-pass，并把拒绝该密码的服务器标记为下线。',

@@ -26,7 +26,7 @@ export const english = {
     'A command got a reply. Unless the fault has just ended, a network partition, a firewall or a wrong announced address is between the nodes. A Sentinel also marks a node as down that rejects its password.',
   nodeRunning_fix: `Repair the network between them, which in a cluster includes the bus port (by default the client port plus 10 000). If cluster nodes have new addresses, send CLUSTER MEET for each. Do not promote or restart a node, because the other side may be accepting writes. ${definitions.clusterMeet}`,
   nodeRunningSentinel_fix:
-    'Repair the network between the Sentinel and {{nodes}}. If the Sentinel’s machine can connect, compare the Sentinels’ password with the one that is required there. Do not promote or restart a node, because the other side may be accepting writes.',
+    'For a master, first check that its INFO shows role:master, because a Sentinel also marks it as down if it has become a replica. Repair the network between the Sentinel and {{nodes}}. If the Sentinel’s machine can connect, compare the Sentinels’ password with the one that is required there. Do not promote or restart a node, because the other side may be accepting writes.',
   nodePasswordOrNetwork_one:
     '{{nodes}} is running, but the Sentinel cannot log in to it or reach it.',
   nodePasswordOrNetwork_other:

@@ -12,7 +12,7 @@ import { KNOWLEDGE } from '../../../../src/playback/worker/check/readGivenFiles.
 const PROBLEM = /(?:problemAt\(\s*'(?:error|warning)',|untestedAt\()\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. A restart's result words its own finding. */
 const CHOSEN =
-  /'(openClusterBus|fewerDatabases|sentinelReadOnly|sentinelChannel|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|repeatedDirective|shortDownAfter|service(?:Domain|Selector)|(?:replica|sentinel)Password|ignored(?:Priority|NoFailover)|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|NodeLine|OpenSlots|Restart(?:Detached|Exit|Files|Script)|Version(?!Restart)\w*))'/g;
+  /'(openClusterBus|fewerDatabases|sentinelReadOnly|sentinelChannel|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|repeatedDirective|shortDownAfter|service(?:Domain|Selector)|(?:replica|sentinel)Password|ignored(?:Priority|NoFailover)|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|NodeLine|OpenSlots|SlotOwner|NodeRole|Members|Loopback(?:Peer)?|ReplicaEntry|MasterRole|Restart(?:Detached|Exit|Files|Script)|Version(?!Restart)\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {

@@ -5,6 +5,7 @@ import { peerParams } from './peerParams.ts';
 import { about, fact, type Fact } from '../TextReading.ts';
 import { Discoveries } from './Discoveries.ts';
 import type { LogEntry } from './logEntries.ts';
+import { SelfDemotion } from './SelfDemotion.ts';
 
 interface Other {
   /** A Sentinel's ID, or a replica's address. */
@@ -27,12 +28,15 @@ export class LoggedMaster {
   readonly #down = new Map<string, { readonly isSentinel: boolean; readonly line: number }>();
   readonly #sentinels = new Map<string, string>();
   readonly #discoveries = new Discoveries();
+  readonly #selfDemotion: SelfDemotion;
 
   constructor(name: string) {
     this.#name = name;
+    this.#selfDemotion = new SelfDemotion(name);
   }
 
-  moveTo(address: string, entry: LogEntry): void {
+  moveTo(address: string, former: string, entry: LogEntry): void {
+    this.#selfDemotion.noteSwitch(former, entry.line);
     this.#discoveries.noteSwitch(entry);
     if (this.#address !== '') this.#replicas.add(this.#address);
     this.#address = address;
@@ -44,6 +48,7 @@ export class LoggedMaster {
   /** @param more the rest of the line: `quorum 2` for +monitor, `2/2` for +odown */
   note(event: string, address: string, more: string, line: number): void {
     this.#address = address;
+    this.#selfDemotion.noteMaster(event, more, line);
     if (event === '+monitor' || event === '+reset-master') this.#discoveries.noteStart();
     const stated = event === '+odown' ? /^\d+\/(\d+)/.exec(more)?.[1] : undefined;
     const monitored = event === '+monitor' ? /^(\d+)$/.exec(more)?.[1] : undefined;
@@ -57,6 +62,7 @@ export class LoggedMaster {
   noteOther(event: string, role: string, { id, address }: Other, entry: LogEntry): void {
     const { line } = entry;
     if (role === 'slave') this.#discoveries.note(event, address, entry);
+    if (role === 'slave') this.#selfDemotion.noteReplica(event, address, this.#address, line);
     if (role === 'sentinel') this.#sentinels.set(id, address);
     else this.#replicas.add(address);
     if (event === '+sdown') this.#down.set(address, { isSentinel: role === 'sentinel', line });
@@ -70,20 +76,26 @@ export class LoggedMaster {
       this.#quorum === null
         ? fact('logWatches', { name, address })
         : fact('logWatchesQuorum', { name, address, quorum: this.#quorum });
-    if (!/^\+[so]down$/.test(this.#state)) return [watches];
+    if (!/^\+[so]down$/.test(this.#state)) return [watches, ...this.#selfDemotion.facts];
     const params = { name, address, ...peerParams(address) };
     const down =
       this.#state === '+sdown'
         ? fact('logNoQuorum', params, 'warning')
         : fact('logMasterDown', params, 'error');
     const suspects = suspectAt(this.#address, 'master');
-    return [watches, { ...about(down, name, this.#stateLine), suspects }];
+    return [
+      watches,
+      ...this.#selfDemotion.facts,
+      { ...about(down, name, this.#stateLine), suspects },
+    ];
   }
 
   /** Reports the replicas and the Sentinels that are still marked as down at the end of the log. */
   get othersDown(): readonly Fact[] {
     return (['sentinel', 'replica'] as const).flatMap((role) => {
-      const down = [...this.#down].filter(([, one]) => one.isSentinel === (role === 'sentinel'));
+      const down = [...this.#down].filter(
+        ([address, one]) => one.isSentinel === (role === 'sentinel') && address !== this.#address,
+      );
       const suspects = down.flatMap(([address]) =>
         suspectAt(address, role).map((one) => ({ ...one, ...this.#discoveries.factsOf(address) })),
       );

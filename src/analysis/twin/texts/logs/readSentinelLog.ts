@@ -19,6 +19,8 @@ const EVENT = /^([+-][a-z-]+) (.*)$/;
  */
 const ABOUT =
   /^(master|slave|sentinel) (\S+) (\S+) (\d+)(?: @ (\S+) (\S+) (\d+))?(?: #?(?:quorum )?(.*))?$/;
+const EVENT_AND_TYPE =
+  /^\+switch-primary |^[+-](?!switch-)[a-z-]+ (?:primary|replica|master|slave) /;
 const SWITCHED = /^(\S+) (\S+) (\d+) (\S+) (\d+)$/;
 
 const ABORTS: Readonly<Record<string, string>> = {
@@ -28,9 +30,10 @@ const ABORTS: Readonly<Record<string, string>> = {
 };
 
 export async function readSentinelLog(
-  { logEntries }: InputText,
+  text: InputText,
   knowledge: ServerKnowledge,
 ): Promise<TextContent | null> {
+  const logEntries = text.logEntries.map(inRedisWords);
   const masters = new Map<string, LoggedMaster>();
   const masterOf = (name: string): LoggedMaster => {
     const master = masters.get(name) ?? new LoggedMaster(name);
@@ -44,18 +47,18 @@ export async function readSentinelLog(
     const [, event = '', rest = ''] = EVENT.exec(message) ?? [];
     const switched = event === '+switch-master' ? SWITCHED.exec(rest.trim()) : null;
     if (switched) {
-      const [, name = '', , , ip = '', port = ''] = switched;
-      masterOf(name).moveTo(`${ip} ${port}`, entry);
+      const [, name = '', oldIp, oldPort, ip = '', port = ''] = switched;
+      masterOf(name).moveTo(`${ip} ${port}`, `${oldIp} ${oldPort}`, entry);
       outcome = [{ code: 'logSwitched', params: { name, loggedAt: at, address: `${ip}:${port}` } }];
     }
     const [, role, own = '', ip = '', port = '', masterName, masterIp, masterPort, more = ''] =
       ABOUT.exec(rest.trim()) ?? [];
     if (role === undefined) continue;
     const master = masterOf(role === 'master' ? own : (masterName ?? ''));
-    if (role === 'master') master.note(event, `${ip} ${port}`, more, line);
-    else master.noteOther(event, role, { id: own, address: `${ip} ${port}` }, entry);
     if (role !== 'master' && masterIp !== undefined)
       master.note('', `${masterIp} ${masterPort}`, '', line);
+    if (role === 'master') master.note(event, `${ip} ${port}`, more, line);
+    else master.noteOther(event, role, { id: own, address: `${ip} ${port}` }, entry);
     const code = ABORTS[event];
     if (code !== undefined && entry === lastAbort) outcome = master.whyAborted(code, event, entry);
   }
@@ -77,6 +80,14 @@ export async function readSentinelLog(
     ].toSorted(byRecovery),
     assumptions: watched.flatMap((one) => one.assumptions),
   };
+}
+
+/** Replaces Valkey's terms in an event's name and in the type of its instance, but not in a master's name. */
+function inRedisWords(entry: LogEntry): LogEntry {
+  const message = entry.message.replace(EVENT_AND_TYPE, (words) =>
+    words.replaceAll('primary', 'master').replaceAll('replica', 'slave'),
+  );
+  return { ...entry, message };
 }
 
 /** An aborted failover is over if the master has returned since. */
