@@ -29,7 +29,7 @@ export const ASSUMED_COUNTS =
 
 /** The codes of the assumptions and problems that are substitutions. */
 const CODES: Readonly<Record<Substitution['effect'], readonly string[]>> = {
-  untestable: ['assumePartialView', 'assumeNoAddress'],
+  untestable: ['assumePartialView', 'assumeNoAddress', 'assumeOneList'],
   simulatedOnly: [
     ...ASSUMED_COUNTS,
     // The twin has other nodes or roles.
@@ -38,6 +38,8 @@ const CODES: Readonly<Record<Substitution['effect'], readonly string[]>> = {
     // Every address leads to a node of the twin, and its clients always find the master.
     'assumeMachineAddress assumeMasterVariable assumeSameDockerHost serviceOfFirstMaster',
     'unknownAddresses unknownAnnounced unknownHost unknownMappedHost unknownNetworkPolicy',
+    // The twin has other machines.
+    'assumeUnknownMachines',
     // The twin has other settings or files.
     'assumeNamesake sharedVolume unknownConf unknownEffect unknownIncludedFile unknownProtectedMode',
     'unknownRenamed unknownScript unknownSharedConf unknownValues',

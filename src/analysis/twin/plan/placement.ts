@@ -1,6 +1,14 @@
 /** Decides where the nodes run whose address the texts do not give, and reports the decision. */
+import { findUnlocatedNodes } from '../texts/clusterNodes/loopbackNodes.ts';
+import { shortList } from '../texts/shortList.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
-import { isIp, isLoopback, type ReportedAddress } from '../texts/topology/ReportedAddress.ts';
+import {
+  addressOf,
+  addressText,
+  isIp,
+  isLoopback,
+  type ReportedAddress,
+} from '../texts/topology/ReportedAddress.ts';
 import { membersOf } from '../texts/topology/ServerGroup.ts';
 import { isDeployed, type TwinLayout } from './TwinLayout.ts';
 
@@ -16,6 +24,15 @@ export function hostsOf({ groups, sentinels, nodes }: TwinLayout): readonly (str
 export function loopbackHostOf(layout: TwinLayout): string | null {
   const known = hostsOf(layout).filter((host) => host !== null);
   return known.every(isLoopback) ? (known[0] ?? null) : null;
+}
+
+/** Beside routable addresses, a loopback address does not show on which machine a node runs. */
+function unlocatedNodes(layout: TwinLayout): readonly ReportedAddress[] {
+  const { nodes, groups, sentinels, mode } = layout;
+  if (nodes !== null)
+    return findUnlocatedNodes(nodes).map(({ ip, port }) => addressOf(ip, String(port)));
+  if (mode === 'cluster' || loopbackHostOf(layout) !== null) return [];
+  return [...groups.flatMap(membersOf), ...sentinels].filter(({ host }) => isLoopback(host));
 }
 
 /**
@@ -40,12 +57,16 @@ export function placementAssumptions(layout: TwinLayout, sentinels: number): rea
   const hasOpenSentinels = layout.sentinels.filter(({ host }) => host !== null).length < sentinels;
   const isBeside = hasOpenSentinels && hasSentinelsBesideServers(layout);
   const isLocal = loopbackHostOf(layout) !== null;
+  const names = shortList(unlocatedNodes(layout).flatMap((one) => addressText(one) ?? []));
   const checks = [
-    ['assumeMachinePerIp', new Set(known).size > 1],
+    ['assumeMachinePerIp', new Set(known.filter((host) => isLocal || !isLoopback(host))).size > 1],
     ['assumeHostnames', !known.every(isIp)],
     ['assumeLoopback', isLocal && (hasOpenServers || hasOpenSentinels)],
     ['assumeSentinelsBeside', !isLocal && isBeside],
     ['assumeOwnMachines', !isLocal && (hasOpenServers || (hasOpenSentinels && !isBeside))],
   ] as const;
-  return checks.flatMap(([code, applies]) => (applies ? [fact(code)] : []));
+  return [
+    ...checks.flatMap(([code, applies]) => (applies ? [fact(code)] : [])),
+    ...(names === '' ? [] : [fact('assumeUnknownMachines', { names })]),
+  ];
 }

@@ -7,10 +7,13 @@ import type { Mode } from '../../../model/protocol/deployment.ts';
 import { SERVER_LABELS, type ServerName } from '../../../model/protocol/servers/serverNames.ts';
 import { storedName } from '../../../model/formats/settings/directives.ts';
 import { NODE_TIMEOUT_MS } from './runOfNodes.ts';
+import { rankLists } from '../texts/clusterNodes/NodeList.ts';
 import { withOwnMasters } from '../texts/clusterNodes/withOwnMasters.ts';
-import { configOfAll, type Gathered } from '../texts/gather.ts';
+import { isUndecided } from '../texts/clusterNodes/listDifferences.ts';
+import { configOfAll, differencesOfLists, type Gathered } from '../texts/gather.ts';
 import { proposedServer } from '../texts/originOf.ts';
 import type { ConfDirective } from '../texts/readRedisConf.ts';
+import { shortList } from '../texts/shortList.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { fitsMode, mergeCounts, type TopologyCounts } from '../texts/topology/TopologyCounts.ts';
 import { membersOf } from '../texts/topology/ServerGroup.ts';
@@ -59,6 +62,7 @@ export function planOf(given: Gathered, current: ServerName): Plan | null {
   assumed.push(
     ...placementAssumptions(layout, topology.sentinels?.count ?? 0),
     ...readersAssumptions(gathered),
+    ...(nodes === null ? [] : listAssumptions(gathered)),
   );
   const server = chooseServer(gathered, current, assumed);
   const planned = planSettings(gathered, withReleases(layout, parts), assumed);
@@ -97,8 +101,7 @@ function chooseMode(
     assumed.push(fact('assumeLastDeployment', { source: last.source }));
   const counts = mergeCounts(claims.filter(fits).map((one) => one.counts));
   const parts = given.parts.filter(fits);
-  const ownLines = parts.flatMap((part) => part.ownLines ?? []);
-  const nodes = given.nodes && withOwnMasters(given.nodes, ownLines);
+  const nodes = given.nodes && withOwnMasters(given.nodes, rankLists(given.lists, given.nodes));
   const gathered = {
     ...given,
     deployed: ofFiles && fits(ofFiles) ? given.deployed : null,
@@ -133,6 +136,13 @@ function planCluster({ deployed, nodes, settings }: Gathered, assumed: Fact[]): 
   return { topology, groups, sentinels: [] };
 }
 
+function listAssumptions(gathered: Gathered): readonly Fact[] {
+  return [
+    ...(differencesOfLists(gathered).some(isUndecided) ? [fact('assumeOneList')] : []),
+    ...(gathered.lists.some((list) => list.replacesOther) ? [fact('assumeLatestList')] : []),
+  ];
+}
+
 /** A quorum that one text had to assume no longer matters if a better text is used instead. */
 function readersAssumptions({ deployed, parts, watched }: Gathered): readonly Fact[] {
   const ofTexts = parts.flatMap(({ source, kind, assumptions }) => {
@@ -156,18 +166,8 @@ function chooseServer(gathered: Gathered, current: ServerName, assumed: Fact[]):
     ({ kind, isQuotable }) => kind === 'unknown' && isQuotable,
   );
   const names = [...unknown.map((one) => one.name), ...lackingDirectives(gathered, name)];
-  if (names.length > 0) assumed.push(fact('assumeIgnored', { server, names: listed(names) }));
+  if (names.length > 0) assumed.push(fact('assumeIgnored', { server, names: shortList(names) }));
   return name;
-}
-
-const NAMES_LISTED = 8;
-
-function listed(names: readonly string[]): string {
-  const distinct = [...new Set(names)];
-  return [
-    ...distinct.slice(0, NAMES_LISTED),
-    ...(distinct.length > NAMES_LISTED ? ['…'] : []),
-  ].join(', ');
 }
 
 function directivesOf({ settings, watched }: Gathered): readonly ConfDirective[] {

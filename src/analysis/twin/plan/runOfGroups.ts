@@ -6,7 +6,7 @@ import type { ProcessSetup } from '../../../model/protocol/RunSetup.ts';
 import { shardLetter } from '../../../model/formats/setup/expandSetup.ts';
 import { hostnameOf } from '../../../model/formats/setup/hostnameOf.ts';
 import { SETTLED_US } from './runOfNodes.ts';
-import { isIp, isSameAddress } from '../texts/topology/ReportedAddress.ts';
+import { isIp, isLoopback, isSameAddress } from '../texts/topology/ReportedAddress.ts';
 import { padded, type KnownSentinel, type KnownServer } from '../texts/topology/ServerGroup.ts';
 import {
   MONITOR_DEFAULTS,
@@ -160,7 +160,9 @@ class GroupBuilder {
   }
 
   #machineOf({ host, machine }: Node['known']): number {
-    return this.machines.machineOf(machine ?? host ?? this.#loopback);
+    // Beside routable addresses, a loopback address names no machine.
+    const named = this.#loopback === null && isLoopback(host) ? null : host;
+    return this.machines.machineOf(machine ?? named ?? this.#loopback);
   }
 
   #isNamed({ host }: Node['known']): boolean {

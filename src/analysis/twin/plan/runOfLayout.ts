@@ -3,6 +3,8 @@ import type { CountedSetup } from '../../../model/protocol/CountedSetup.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { withSupervisionOptions } from '../../../model/formats/settings/withSupervision.ts';
 import { expandSetup } from '../../../model/formats/setup/expandSetup.ts';
+import { findUnlocatedNodes } from '../texts/clusterNodes/loopbackNodes.ts';
+import { addressOfLine } from '../texts/reachability/AddressFacts.ts';
 import { runOfNodes, SETTLED_US } from './runOfNodes.ts';
 import type { TwinLayout } from './TwinLayout.ts';
 import { runOfGroups } from './runOfGroups.ts';
@@ -43,5 +45,11 @@ function buildRun(counted: CountedSetup, layout: TwinLayout): TwinRun {
   const lines = run.setup.processes.map(({ files }) =>
     typeof files?.nodesConf === 'object' ? byId.get(files.nodesConf.id ?? '') : undefined,
   );
-  return { ...run, places: [], ...identitiesOf(lines.map((line) => line ?? {})) };
+  const unlocated = new Set(findUnlocatedNodes(nodes));
+  const places = run.setup.processes.flatMap(({ name }, at): TwinRun['places'] => {
+    const line = lines[at];
+    const address = line && unlocated.has(line) && addressOfLine(line);
+    return address ? [[address, name]] : [];
+  });
+  return { ...run, places, ...identitiesOf(lines.map((line) => line ?? {})) };
 }

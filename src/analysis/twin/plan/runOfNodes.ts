@@ -11,6 +11,7 @@ import { expandSetup, shardLetter } from '../../../model/formats/setup/expandSet
 import type { WorldInput } from '../../../model/protocol/WorldInput.ts';
 import { isIp, LOOPBACK } from '../texts/topology/ReportedAddress.ts';
 import { disconnections, staleLoginInputs } from './linkFaults.ts';
+import { findUnlocatedNodes } from '../texts/clusterNodes/loopbackNodes.ts';
 import { isIsolatedView, isSuspected } from '../texts/clusterNodes/minorityView.ts';
 import { isDown, type NodeLine } from '../texts/clusterNodes/NodeLine.ts';
 
@@ -150,16 +151,24 @@ function unusedAddress(index: number): string {
 
 /**
  * Returns each node's address. A node whose address is unknown or was reused by another node gets a
- * substitute address, which is harmless because such a node is down. So does each hostname.
+ * substitute address, which is harmless because such a node is down. So does each hostname, and
+ * each node at a loopback address beside routable ones, because its machine is unknown.
  */
 function addressesOf(members: readonly NodeLine[]): readonly NodeAddress[] {
   const taken = new Set<string>();
+  const unlocated = new Set(findUnlocatedNodes(members));
+  const listed = new Set(members.map(({ ip }) => ip));
+  const spare = Array.from({ length: 2 * members.length }, (_, at) => unusedAddress(at)).filter(
+    (ip) => !listed.has(ip),
+  );
   const ipOf = (host: string): string =>
-    isIp(host) ? host : unusedAddress(members.findIndex(({ ip }) => ip === host));
-  return members.map(({ ip, port, flags }, index) => {
+    isIp(host) ? host : (spare[members.findIndex(({ ip }) => ip === host)] as string);
+  return members.map((member, index) => {
+    const { ip, port, flags } = member;
     const own = { ip: ip === '' ? LOOPBACK : ipOf(ip), port };
-    const isFree = port > 0 && !flags.has('noaddr') && !taken.has(`${own.ip}:${port}`);
-    const place = isFree ? own : { ip: unusedAddress(index), port: port || 6_379 };
+    const isKnown = port > 0 && !flags.has('noaddr') && !unlocated.has(member);
+    const isFree = isKnown && !taken.has(`${own.ip}:${port}`);
+    const place = isFree ? own : { ip: spare[index] as string, port: port || 6_379 };
     taken.add(`${place.ip}:${place.port}`);
     return place;
   });

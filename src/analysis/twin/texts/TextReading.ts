@@ -38,6 +38,8 @@ export type KindName =
  */
 export interface TextContent {
   readonly nodes?: readonly NodeLine[];
+  /** Each list of CLUSTER NODES lines in the text. `nodes` has every node of these lists once. */
+  readonly lists?: readonly (readonly NodeLine[])[];
   /** The lines in which nodes describe themselves. A node lists only its own open slots. */
   readonly ownLines?: readonly NodeLine[];
   /** Whether the queried server's `masterauth` is not the password of its current or future master. */

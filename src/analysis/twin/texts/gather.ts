@@ -4,8 +4,10 @@
  */
 import type { DeploymentPlan } from '../plan/DeploymentPlan.ts';
 import { withServerNamed } from './answers/withServerNamed.ts';
-import { isOverruledBy } from './clusterNodes/minorityView.ts';
+import { listDifferences, type ListDifference } from './clusterNodes/listDifferences.ts';
+import { mergeLists } from './clusterNodes/mergeLists.ts';
 import type { NodeLine } from './clusterNodes/NodeLine.ts';
+import { hasSlots, rankLists, withLists, type NodeList } from './clusterNodes/NodeList.ts';
 import { withOffsets, type ReportedOffset } from './clusterNodes/withOffsets.ts';
 import type { ConfFile } from './readRedisConf.ts';
 import { fact, type Fact, type KindName, type TextReading } from './TextReading.ts';
@@ -31,6 +33,8 @@ export interface Gathered {
   readonly sentinelConfs: readonly NamedConf[];
   /** The nodes of the user's cluster. */
   readonly nodes: readonly NodeLine[] | null;
+  /** The latest list of each node, from which `nodes` is merged. */
+  readonly lists: readonly NodeList[];
   /**
    * The replication offset of one shard, from INFO output. It is kept separately because the user
    * may paste it before the node list.
@@ -72,6 +76,7 @@ export const NOTHING: Gathered = {
   watched: null,
   sentinelConfs: [],
   nodes: null,
+  lists: [],
   stream: null,
   parts: [],
   origin: null,
@@ -100,12 +105,14 @@ export function gather(before: Gathered, source: string, reading: TextReading): 
     one.ownLines?.[0]?.id !== reading.ownLines?.[0]?.id &&
     one.ownLines?.some(({ id }) => reading.nodes?.some((node) => node.id === id)) === true;
   const part = partOf(source, reading, address);
+  const lists = withLists(before.lists, source, reading, address);
   const hasPart =
     confs.length + Object.keys(part.counts).length + part.groups.length > 0 ||
     reading.hasStaleLogin === true;
   return {
     ...withConfs(before, { source, kind, address }, confs),
-    nodes: nodesAfter(before, reading),
+    nodes: nodesAfter(before, reading, lists),
+    lists,
     stream: reading.stream ?? before.stream,
     parts: hasPart
       ? [
@@ -243,15 +250,27 @@ function originAfter(before: TextOrigin | null, found?: TextOrigin): TextOrigin 
   return found.isInferred && (isConfirmed || !before.isInferred) ? before : found;
 }
 
-function nodesAfter(before: Gathered, { nodes, stream }: TextReading): Gathered['nodes'] {
+function nodesAfter(
+  before: Gathered,
+  { nodes, lists: own, stream }: TextReading,
+  lists: readonly NodeList[],
+): Gathered['nodes'] {
+  if (nodes === undefined && own === undefined && stream === undefined) return before.nodes;
   const known = before.nodes ?? [];
-  const hasSlots = (list: readonly NodeLine[]): boolean =>
-    list.some(({ slots }) => slots.length > 0);
   // The list of a node that has not joined says nothing about the cluster.
-  const isIgnored = !nodes || isOverruledBy(nodes, known) || (hasSlots(known) && !hasSlots(nodes));
-  const listed = isIgnored ? before.nodes : nodes;
-  if (listed === null || (nodes === undefined && stream === undefined)) return listed;
-  return withOffsets(listed, known, stream ?? before.stream);
+  const isIgnored = !nodes || (hasSlots(known) && !hasSlots(nodes));
+  const cluster = isIgnored ? before.nodes : nodes;
+  if (cluster === null) return null;
+  const withOffset = [...known, ...(nodes ?? [])].filter(({ offset }) => offset !== undefined);
+  return withOffsets(mergeLists(rankLists(lists, cluster)), withOffset, stream ?? before.stream);
+}
+
+/** Compares the lists of the cluster whose nodes were gathered. */
+export function differencesOfLists(gathered: Gathered): readonly ListDifference[] {
+  return listDifferences(
+    rankLists(gathered.lists, gathered.nodes ?? []),
+    !hasDamagedList(gathered),
+  );
 }
 
 /** Whether a node is missing from the node list, because its line could not be read. */

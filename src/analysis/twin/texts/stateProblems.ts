@@ -3,10 +3,14 @@ import { slotsIn } from '../../../model/protocol/slotRanges.ts';
 import { findAccessProblems } from './accessProblems.ts';
 import { replicationProblems } from './answers/replication/replicationProblems.ts';
 import { DEFAULT_SERVER } from '../../../model/protocol/servers/serverNames.ts';
+import { isUndecided } from './clusterNodes/listDifferences.ts';
 import { isIsolatedView, isMinorityView, isSuspected } from './clusterNodes/minorityView.ts';
-import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
+import { ID_CHARS, isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
+import { rankLists } from './clusterNodes/NodeList.ts';
+import { reportDifferences } from './clusterNodes/reportDifferences.ts';
 import { findNoSlots } from './clusterNodes/withoutSlots.ts';
-import { hasDamagedList, type Gathered } from './gather.ts';
+import { differencesOfLists, hasDamagedList, type Gathered } from './gather.ts';
+import { findLoopbackInGroups, findLoopbackInLists } from './loopbackProblems.ts';
 import { cliCommand } from './reachability/cliCommand.ts';
 import { addressOfLine } from './reachability/AddressFacts.ts';
 import type { UnreachableNode } from './reachability/PingOutcome.ts';
@@ -20,8 +24,6 @@ import type { TwinLayout } from '../plan/TwinLayout.ts';
 import { planOf } from '../plan/planOf.ts';
 import { versionProblems } from './versions/versionProblems.ts';
 
-/** The length to which Redis's documentation abbreviates node IDs. */
-const ID_CHARS = 8;
 /** A master with this multiple of an even share of the slots, or this fraction of it, is reported. */
 const UNEVEN_FACTOR = 1.5;
 
@@ -44,8 +46,12 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
     return [{ source: part?.source ?? '', facts }];
   });
   const nodes = list === undefined ? [] : (layout.nodes ?? []);
-  const isWhole = !hasDamagedList(gathered);
+  const differences = nodes.length === 0 ? [] : differencesOfLists(gathered);
+  const isWhole = !hasDamagedList(gathered) && !differences.some(isUndecided);
   return [
+    ...reportDifferences(differences, nodes),
+    ...findLoopbackInLists(rankLists(gathered.lists, nodes)),
+    ...(deployed === null && layout.mode !== 'cluster' ? findLoopbackInGroups(gathered) : []),
     { source: list?.source ?? '', facts: unreachableNodes(nodes) },
     { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
     { source: list?.source ?? '', facts: isWhole ? findUnevenSlots(nodes) : [] },

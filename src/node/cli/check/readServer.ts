@@ -41,7 +41,10 @@ const LOGINS: ReadonlySet<string> = new Set(['requirepass', 'masterauth', 'maste
 /** Without one of these, Sentinels cannot agree on a failover or carry it out. */
 const SENTINEL_COMMANDS = ['SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC', 'PUBLISH', 'PING'];
 
-/** @param listsNodes whether to read a cluster node's list of all nodes, or only its own line */
+/** The lists of all nodes together grow with the square of the cluster's size. */
+const COMPARED_NODES_MAX = 100;
+
+/** @param listsNodes whether a cluster node's list decides which nodes are discovered, or is only compared */
 export async function readServer(
   address: ServerAddress,
   settings: ConnectionSettings,
@@ -74,21 +77,27 @@ export async function readServer(
 async function read(reply: unknown): Promise<readonly TextReading[]> {
   const text = typeof reply === 'string' ? reply : JSON.stringify(reply);
   return (await readTexts(text, ENGINE_KNOWLEDGE, 'a server’s reply')).map(
-    ({ facts, nodes, ownLines, ...reading }) => ({
+    ({ facts, nodes, lists, ownLines, ...reading }) => ({
       ...reading,
       ...(facts && { facts: facts.map(({ line: _line, ...fact }) => fact) }),
       ...(nodes && { nodes: nodes.map(({ line: _line, ...node }) => node) }),
+      ...(lists && { lists: lists.map((list) => list.map(({ line: _line, ...node }) => node)) }),
       ...(ownLines && { ownLines: ownLines.map(({ line: _line, ...node }) => node) }),
     }),
   );
 }
 
-/** Reads only the line in which a node describes itself, which is the one with its open slots. */
-async function readOwnLine(list: string): Promise<readonly TextReading[]> {
-  const lines = list.split('\n');
-  const readings = await read(lines.find((line) => /^\S+ \S+ myself\b/.test(line)) ?? '');
-  return readings.map(({ nodes: _onlyItself, ...reading }) => ({
+/** Reads a discovered node's list for comparison. Of a long list, only the node's own line is read. */
+async function readOtherList(list: string): Promise<readonly TextReading[]> {
+  const lines = list.trim().split('\n');
+  const own = lines.find((line) => /^\S+ \S+ myself\b/.test(line)) ?? '';
+  const isLong = lines.length > COMPARED_NODES_MAX;
+  // The line of a master without slots would pass for the list of a node that knows only itself.
+  const isComparable = !isLong || !/ myself,master\S* .* connected\s*$/.test(own);
+  const readings = await read(isLong ? own : list);
+  return readings.map(({ nodes: _notForDiscovery, lists = [], ...reading }) => ({
     ...reading,
+    lists: isComparable ? lists : [],
     counts: { mode: 'cluster' },
   }));
 }
@@ -127,7 +136,8 @@ async function readDataServer(
     // Some versions refuse CLUSTER NODES while they load, and INFO already shows that problem.
     const isLoading = info.get('loading') === '1';
     const list = await connection[isLoading ? 'ask' : 'require']('CLUSTER', 'NODES');
-    if (typeof list === 'string') readings.push(...(await (listsNodes ? read : readOwnLine)(list)));
+    if (typeof list === 'string')
+      readings.push(...(await (listsNodes ? read : readOtherList)(list)));
     const state = await connection.ask('CLUSTER', 'INFO');
     if (typeof state === 'string') readings.push(...(await read(state)));
   }

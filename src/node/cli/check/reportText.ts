@@ -1,4 +1,8 @@
 /** Formats the report for a terminal. The findings come first, and `--verbose` adds the rest. */
+import {
+  isLoopback,
+  leadingAddress,
+} from '../../../analysis/twin/texts/topology/ReportedAddress.ts';
 import { bidiIsolate } from '../../../model/base/bidiIsolate.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import { formatOutage } from '../../../text/sentences/resilience/resilienceWords.ts';
@@ -241,6 +245,19 @@ function counted(count: number, noun: string): string {
 /** The findings that say that the twin has nodes which the sources do not show. */
 const GUESSED_NODES = /^unknown-(?:count|master|replicas|roles)\//;
 
+/** Whether the twin has given a node a machine of its own, because its loopback address names none. */
+function isUnlocated({ address, machine }: ReportedNode): boolean {
+  return isLoopback(leadingAddress(address)?.host ?? null) && !isLoopback(machine);
+}
+
+/** Beside routable addresses, a loopback address names no machine, so their number is unknown. */
+function countMachines(nodes: readonly ReportedNode[]): readonly string[] {
+  const isOnlyOwnLine =
+    nodes.length > 1 && nodes.filter(({ machine }) => isLoopback(machine)).length === 1;
+  if (isOnlyOwnLine || nodes.some(isUnlocated)) return [];
+  return [counted(new Set(nodes.map(({ machine }) => machine)).size, 'machine')];
+}
+
 function heading(deployment: CheckedDeployment, { findings, accepted }: CheckReport): string {
   const { name, mode, nodes } = deployment;
   const having = (role: ReportedNode['role']) => nodes.filter((node) => node.role === role).length;
@@ -248,7 +265,7 @@ function heading(deployment: CheckedDeployment, { findings, accepted }: CheckRep
     counted(having('master'), 'master'),
     counted(having('replica'), 'replica'),
     ...(mode === 'sentinel' ? [counted(having('sentinel'), 'Sentinel')] : []),
-    counted(new Set(nodes.map(({ machine }) => machine)).size, 'machine'),
+    ...countMachines(nodes),
   ];
   const isGuessed = [...findings, ...accepted].some(
     (one) => one.deployment === name && GUESSED_NODES.test(one.id),
@@ -273,7 +290,7 @@ function nodeRow(node: ReportedNode, showsVersion: boolean): string[] {
   const ranges = slots.slice(0, RANGES_MAX).map((range) => [...new Set(range)].join('-'));
   const details = [
     ...(showsVersion ? [version ?? 'unknown version'] : []),
-    ...(address.includes(machine) ? [] : [`machine ${machine}`]),
+    ...(address.includes(machine) || isUnlocated(node) ? [] : [`machine ${machine}`]),
     ...(site === null ? [] : [`site ${site}`]),
     ...(ranges.length === 0 ? [] : [`slots ${ranges.join(' ')}${slots[RANGES_MAX] ? ' …' : ''}`]),
     ...(isDown ? ['down'] : []),

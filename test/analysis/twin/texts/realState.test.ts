@@ -80,8 +80,9 @@ describe('a node whose master the other nodes have not learned yet', () => {
     'follows the master in its own line, although the list says "%s"',
     async (role) => {
       const list = NODES.replace(`slave ${A}`, role);
+      const problems = role === 'slave -' ? [] : ['warning infoOlderList 10.0.0.4:7003 4'];
 
-      expect(await read({ own: seenBy(3), list })).toMatchObject({ names: WHOLE, problems: [] });
+      expect(await read({ own: seenBy(3), list })).toMatchObject({ names: WHOLE, problems });
     },
   );
 

@@ -8,6 +8,9 @@ import type { SlotRange } from '../../../../model/protocol/RunSetup.ts';
 import type { ReplicationFault } from '../topology/ServerGroup.ts';
 import type { NodeRelease } from '../versions/NodeRelease.ts';
 
+/** The length to which Redis's documentation abbreviates node IDs. */
+export const ID_CHARS = 8;
+
 /** A migrating or importing slot, with the ID of the other node. */
 export interface ListedOpenSlot {
   readonly slot: number;

@@ -1,15 +1,24 @@
 /** Combines the migrating and importing marks that the nodes of a cluster report about themselves. */
 import type { NodeLine, ListedOpenSlot } from './NodeLine.ts';
 
-/** Gives each node the marks that it has reported. A later report replaces an earlier one. */
+/**
+ * Gives each node the marks that it has reported. A later report replaces an earlier one, and a mark
+ * is out of date if the node has gained or lost the slot since.
+ */
 export function withReportedMarks(
   nodes: readonly NodeLine[],
   reports: readonly (readonly NodeLine[])[],
 ): readonly NodeLine[] {
   const marks = new Map<string, readonly ListedOpenSlot[]>();
+  const byId = new Map(nodes.map((node) => [node.id, node]));
   for (const lines of reports) {
     for (const { id } of lines) marks.set(id, []);
-    for (const { id, open } of lines) marks.set(id, [...(marks.get(id) ?? []), ...open]);
+    for (const own of lines) {
+      const current = own.open.filter(
+        ({ slot }) => ownsSlot(own, slot) === ownsSlot(byId.get(own.id) ?? own, slot),
+      );
+      marks.set(own.id, [...(marks.get(own.id) ?? []), ...current]);
+    }
   }
   const marked = nodes.map((node) => ({ ...node, open: marks.get(node.id) ?? node.open }));
   return marked.map((node) => {

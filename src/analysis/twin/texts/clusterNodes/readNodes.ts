@@ -9,7 +9,7 @@ import { PORT_MAX } from '../../../../model/protocol/limits.ts';
 import type { SlotRange } from '../../../../model/protocol/RunSetup.ts';
 import type { InputText } from '../InputText.ts';
 import { about, fact, type Fact, type TextContent } from '../TextReading.ts';
-import { isMinorityView, isOverruledBy } from './minorityView.ts';
+import { ListSplitter } from './ListSplitter.ts';
 import { bareNodeLine, type NodeLine, type ListedOpenSlot } from './NodeLine.ts';
 
 const FLAGS = /^(?:myself|master|slave|fail\??|handshake|noaddr|nofailover|noflags)$/;
@@ -26,23 +26,31 @@ const REPORTED_MAX = 8;
 const REST =
   /^(?:(?:-|\d+(?:-\d+)?|(?:dis)?connected|[0-9a-f]{40}|\[\d+-[<>]-[0-9a-f]{40}\]|(?:myself,)?(?:master|slave)\S*)(?:\s+|$))+$/;
 
-export function readNodes(text: InputText): Pick<TextContent, 'nodes' | 'ownLines' | 'facts'> {
+export function readNodes(
+  text: InputText,
+): Pick<TextContent, 'nodes' | 'lists' | 'ownLines' | 'facts'> {
   const facts: Fact[] = [];
-  const ownLines: NodeLine[] = [];
   const origin = text.has(NODES_CONF) && ({ isFromFile: true } as const);
-  const views = [new Map<string, NodeLine>()];
-  for (const { line, words } of recordsIn(text)) {
+  const splitter = new ListSplitter();
+  for (const { line, words, followsGap } of recordsIn(text)) {
     const isCutInMarks = CUT_MARK.test(words.at(-1) ?? '');
     const node = readNode(isCutInMarks ? words.slice(0, -1) : words);
     if (node === null || isCutInMarks) facts.push(damagedLine(line, node !== null));
     if (node === null) continue;
-    if (views.at(-1)?.has(node.id)) views.push(new Map());
-    views.at(-1)?.set(node.id, { ...node, line });
-    if (node.flags.has('myself') || node.open.length > 0)
-      ownLines.push({ ...node, line, ...origin });
+    splitter.add({ ...node, line }, followsGap);
   }
-  const nodes = mergeViews(views.map((view) => [...view.values()]));
-  return { ...(nodes.length > 0 && { nodes, ownLines }), facts: facts.slice(0, REPORTED_MAX) };
+  const lists = splitter.lists.map((list) =>
+    list.map((node) => (origin && node.flags.has('myself') ? { ...node, ...origin } : node)),
+  );
+  const own = lists.flat().filter(({ flags, open }) => flags.has('myself') || open.length > 0);
+  const ownLines = [...new Map(own.map((node) => [node.id, node])).values()];
+  const nodes = [...Map.groupBy(splitter.lists.flat(), ({ id }) => id).values()].flatMap(
+    ([first]) => first ?? [],
+  );
+  return {
+    ...(nodes.length > 0 && { nodes, lists, ownLines }),
+    facts: facts.slice(0, REPORTED_MAX),
+  };
 }
 
 /** @param isNodeRead whether the line lacks only marks of open slots, which come last */
@@ -51,22 +59,11 @@ function damagedLine(line: number, isNodeRead: boolean): Fact {
   return { ...about(found, `line-${line}`, line), isUntested: !isNodeRead };
 }
 
-/**
- * If the text has replies from several nodes, the first reply that is not a minority's takes
- * precedence. The others only add nodes that are missing from it.
- */
-function mergeViews(views: readonly (readonly NodeLine[])[]): readonly NodeLine[] {
-  const [first = []] = views;
-  const better = isMinorityView(first)
-    ? views.find((view) => view.length >= first.length && isOverruledBy(first, view))
-    : undefined;
-  const byId = Map.groupBy([better ?? [], ...views].flat(), ({ id }) => id);
-  return [...byId.values()].flatMap(([first]) => first ?? []);
-}
-
 interface NodeRecord {
   readonly line: number;
   readonly words: string[];
+  /** Whether another kind of line, such as a prompt or a blank one, precedes the record. */
+  readonly followsGap: boolean;
 }
 
 function recordsIn({ lines, from }: InputText): readonly NodeRecord[] {
@@ -75,7 +72,7 @@ function recordsIn({ lines, from }: InputText): readonly NodeRecord[] {
   for (const [index, raw] of lines.entries()) {
     const line = bareNodeLine(raw);
     if (BEGINNING.test(line) || WITHOUT_BEGINNING.test(line))
-      records.push({ line: from + index, words: line.split(/\s+/) });
+      records.push({ line: from + index, words: line.split(/\s+/), followsGap: !isOpen });
     else if (isOpen && REST.test(line)) records.at(-1)?.words.push(...line.split(/\s+/));
     else {
       isOpen = false;

@@ -42,7 +42,7 @@ export function isIp(host: string): boolean {
 }
 
 export function isLoopback(host: string | null): boolean {
-  return host !== null && (/^127\.[\d.]+$/.test(host) || host === '::1');
+  return host !== null && (/^(?:::ffff:)?127\.[\d.]+$/.test(host) || host === '::1');
 }
 
 export function isSameAddress(a: ReportedAddress, b: ReportedAddress): boolean {
