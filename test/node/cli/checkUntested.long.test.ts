@@ -42,6 +42,15 @@ test.each<[name: string, files: Record<string, string>, untested: string]>([
     'shop',
   ],
   [
+    'a release of the KeyDB chart',
+    {
+      'compose.yaml': CACHE,
+      'release.yaml':
+        'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: { name: queue }\nspec: { chart: { spec: { chart: keydb } } }\n',
+    },
+    'queue',
+  ],
+  [
     'an ECS task',
     {
       'compose.yaml': CACHE,
@@ -62,7 +71,8 @@ test.each<[name: string, files: Record<string, string>, untested: string]>([
     'a script with docker run',
     {
       'compose.yaml': CACHE,
-      'queue.sh': 'docker run -d --name queue \\\n  -p 6380:6379 redis:7\n',
+      'queue.sh':
+        'docker run -d --name queue \\\n  --health-cmd "redis-cli ping" -p 6380:6379 redis:7\n',
     },
     'queue.sh',
   ],

@@ -7,7 +7,8 @@ import { problemAt } from './problemAt.ts';
 export const USUAL_PROXY =
   /haproxy(?![\w-]{0,20}(?:ingress|exporter))|twemproxy|nutcracker|predixy|(?:redis|valkey|sentinel)[-_](?:cluster[-_])?proxy/;
 /** Matches the images of proxies that usually serve HTTP, so that only their configuration shows a server behind them. */
-export const GENERAL_PROXY = /(?:^|\/)(?:nginx|openresty|envoy|traefik|socat)(?:[:@][^/]*)?$/;
+export const GENERAL_PROXY =
+  /(?:^|\/)(?:nginx|openresty|envoy|traefik|socat)(?:-\w+)?(?:[:@][^/]*)?$/;
 export const NAMES_SERVER = /redis|valkey|\b2?6379\b/i;
 /** Matches a server's port, HAProxy's health checks, Envoy's filter, and twemproxy's switch. */
 export const PROXIES_SERVER =

@@ -18,7 +18,10 @@ const SCRIPT_NAME = /^[^.]+$|\.(?:sh|service)$/;
 const NO_SCRIPT =
   /^(?:dockerfile|containerfile|jenkinsfile|readme|changelog|changes|install|notes|todo)$/i;
 const CONTAINER_RUN = /\b(?:docker|podman|nerdctl) +(?:container +|service +)?(?:run|create) /;
-const CLIENT_CALL = /-(?:cli|benchmark|check-\w+)\b|--(?:version|help)\b|\s(?:ba)?sh\s*$/;
+/** After its image, a server's command has nothing, an option, a file or the program, or the shell's next operator. */
+const SERVER_COMMAND = /^(?:$|[-&|;>#]|2>)|-(?:server|sentinel)$|\.conf$/;
+const QUERY = /^\s*(?:--version|--help|-v)\b/;
+
 /** The other options of `docker run` take a value, which may look like an image. */
 const FLAG = /^-[ditP]+$|^--(?:rm|detach|init|privileged|read-only|interactive|tty)$|^-.*=/;
 const PROXY_FILE = /(?:haproxy|nutcracker|twemproxy|predixy|envoy)[^/]*\.(?:cfg|conf|ya?ml)$/i;
@@ -61,19 +64,25 @@ function findCommand(
     project.used.has(name) ||
     project.files.some((one) => /dockerfile/i.test(baseName(one.name)) && one.text.includes(own));
   return commandsIn(text, name).find(({ text: command, at }) => {
-    if (CLIENT_CALL.test(command) || /^\s*@?(?:echo|printf)\b/.test(command)) return false;
-    if (serverCallsIn(command, at, project).length > 0) return !isRead && !isOfImage;
-    return isServerImage(imageOfRun(command));
+    if (/^\s*@?(?:echo|printf)\b/.test(command)) return false;
+    const calls = serverCallsIn(command, at, project);
+    if (calls.length > 0)
+      return !isRead && !isOfImage && calls.some(({ 2: rest = '' }) => !QUERY.test(rest));
+    const [image = '', first = ''] = imageAndCommandOf(command);
+    return (
+      isServerImage(image) &&
+      SERVER_COMMAND.test(first) &&
+      !/--entrypoint[ =]\S*(?:cli|benchmark|sh)\b/.test(command)
+    );
   })?.at;
 }
 
-/** Returns the image in a `docker run` command, or an empty string. */
-function imageOfRun(command: string): string {
+/** Returns the words of a `docker run` command from its image on, or an empty list. */
+function imageAndCommandOf(command: string): readonly string[] {
   const [, rest = ''] = command.split(CONTAINER_RUN);
   const words = rest.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [];
   const isValue = (at: number): boolean =>
     words[at - 1]?.startsWith('-') === true && !FLAG.test(words[at - 1] ?? '');
-  return (
-    words.find((word, at) => !word.startsWith('-') && !isValue(at))?.replaceAll(/["']/g, '') ?? ''
-  );
+  const start = words.findIndex((word, at) => !word.startsWith('-') && !isValue(at));
+  return start < 0 ? [] : words.slice(start).map((word) => word.replaceAll(/["']/g, ''));
 }

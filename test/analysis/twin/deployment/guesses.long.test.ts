@@ -215,7 +215,7 @@ test.each([
         const command = `redis-server --cluster-enabled yes --port ${port} ${options.replace('#', `${at}`)}`;
         return [`n${at}-${port}`, { image, command, network_mode: 'host' }];
       });
-      return [`vm${at}/compose.yml`, compose(Object.fromEntries(nodes))];
+      return [`vm${at}/redis/compose.yml`, compose(Object.fromEntries(nodes))];
     });
 
     const report = await check(Object.fromEntries(files));

@@ -30,16 +30,26 @@ export function joinParts(parts: readonly ClusterPart[]): readonly JoinedParts[]
 
 function mayJoin(a: ClusterPart, b: ClusterPart): boolean {
   const [{ workload: own, pod }, { workload: other, pod: otherPod }] = [a[0], b[0]];
-  const parentOf = (file: string): string => folderOf(folderOf(file));
   const isFragment = (part: ClusterPart): boolean =>
     part.length < 2 * MASTERS_MIN && /^(?:docker|host):/.test(part[0].pod.machine ?? '');
   return (
     own.scope !== other.scope &&
     [a, b].every(isFragment) &&
     (pod.machine === otherPod.machine || [a, b].every(isReachableFromOutside)) &&
-    parentOf(own.scope) === parentOf(other.scope) &&
+    areNeighbours(own.scope, other.scope) &&
     environmentOf(own.scope) === environmentOf(other.scope) &&
     !areAlternatives(own, other)
+  );
+}
+
+/** Whether two files are in one folder or in adjacent ones, or have the same path apart from one folder's name. */
+function areNeighbours(a: string, b: string): boolean {
+  const own = a.split('/');
+  const other = b.split('/');
+  const differences = own.filter((part, at) => part !== other[at]).length;
+  return (
+    folderOf(folderOf(a)) === folderOf(folderOf(b)) ||
+    (own.length === other.length && differences === 1)
   );
 }
 

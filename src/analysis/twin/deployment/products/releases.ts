@@ -1,6 +1,7 @@
 /** Finds the Helm releases in values files and umbrella charts. */
 import type { Fact } from '../../texts/TextReading.ts';
 import type { Project } from '../Project.ts';
+import { otherProductOf } from '../container/leftOut.ts';
 import { untestedAt } from '../problemAt.ts';
 import { layerFacts, stacksOf, type Layer } from '../stacks.ts';
 import { mapStrings, mergeTrees, type Tree } from '../../../../model/formats/yaml/Tree.ts';
@@ -196,7 +197,7 @@ function releasesIn(
   const isUnknown =
     depth > 0 &&
     found.length === 0 &&
-    NAMES_SERVER.test(hint) &&
+    (NAMES_SERVER.test(hint) || otherProductOf(hint) !== undefined) &&
     !/export|insight|command|operator|external/i.test(hint);
   if (isUnknown && (values.get('enabled').flag() || values.has('image', 'replicas', 'persistence')))
     facts.push(untestedAt('unknownPart', values.path, values.at, { name: values.path }));
@@ -222,9 +223,10 @@ export function namedRelease(
   facts: Fact[],
 ): readonly ChartRelease[] {
   const chart = chartNamed(name.peek, repository, release.values);
-  if (chart === null) return releasesIn(release.values, name.peek, { ...release, facts }, 0);
+  if (chart === null && otherProductOf(name.peek) === undefined)
+    return releasesIn(release.values, name.peek, { ...release, facts }, 0);
   const tag = /:([^:/]+)$/.exec(name.peek)?.[1] ?? '';
-  if (chart !== 'other')
+  if (chart !== null && chart !== 'other')
     return [
       {
         ...release,
