@@ -3,7 +3,8 @@
  * and `--gate` select the other suites. With `--no-skips`, a skipped test fails.
  *
  * Other arguments select tests from all suites: stages (`unit`, `e2e`, `conformance`), files,
- * folders or parts of their names. `-t` selects one test by name.
+ * folders or parts of their names. `-t` selects one test by name. `--full` with only stages runs those
+ * stages as the full suite does, and the simulation loop's fresh seeds then belong to `unit`.
  */
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
@@ -31,8 +32,9 @@ function readPlan() {
   }
 }
 
-const { stages, name, suite, allowsSkips } = readPlan();
-const isSelection = stages.size > 0;
+const { stages, name, suite, isSelection, allowsSkips } = readPlan();
+const hasStage = (/** @type {import('./test/testPlan.mjs').Stage} */ stage) =>
+  stages.size === 0 || stages.has(stage);
 // `run` waits for the stage that a signal ends. The next stage must not start.
 let isInterrupted = false;
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => (isInterrupted = true));
@@ -43,7 +45,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => (isInterr
  */
 async function runStage(stage) {
   const projects = SUITES[isSelection ? 'full' : suite].filter((one) => one.startsWith(stage));
-  if (projects.length === 0 || (isSelection && !stages.has(stage))) return NO_TESTS;
+  if (projects.length === 0 || !hasStage(stage)) return NO_TESTS;
   if (isInterrupted) return brokenStage(stage, 'interrupted');
   // Tests that the user has selected always run, and report a missing server themselves.
   if (stage === 'conformance' && !isSelection && !hasRedis()) {
@@ -57,7 +59,7 @@ async function runStage(stage) {
     name,
     label: isSelection ? 'selected' : suite,
     hasLowPriority:
-      stage === 'unit' && (isSelection ? stages.has('conformance') : suite !== 'quick'),
+      stage === 'unit' && hasStage('conformance') && (isSelection || suite !== 'quick'),
   };
   const tally = await (stage === 'e2e' ? tallyPlaywright(choice) : tallyVitest(stage, choice));
   // Another stage may be in the middle of a line, and .ci/run reads only whole lines.
@@ -85,10 +87,9 @@ if (!isSelection) process.env['SLOTSCOPE_ENGINE_BUNDLE'] = await bundleEngine();
 // at a lower priority so that those timers stay accurate.
 const tallies = await Promise.all([runStage('unit'), runStage('conformance')]);
 tallies.push(await runStage('e2e'));
-if (seed !== null) {
+if (seed !== null && hasStage('unit'))
   tallies.push(isInterrupted ? brokenStage('sim', 'interrupted') : await tallyFreshSeeds(seed));
-  console.log(seedNote);
-}
+if (seed !== null) console.log(seedNote);
 if (!isSelection && suite === 'quick')
   console.log(
     'The quick suite uses no real server, and few browser tests. `npm run test:full` runs every test.',

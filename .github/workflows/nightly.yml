@@ -1,5 +1,5 @@
-# Runs every test, including the files named *.slow.test.ts: fresh random seeds, rotating samples, Firefox and WebKit.
-# A skipped test fails this job.
+# Runs every test, including the files named *.slow.test.ts: fresh random seeds, every sample, Firefox and WebKit.
+# A skipped test fails its job.
 name: Nightly
 
 on:
@@ -12,10 +12,18 @@ permissions:
 
 jobs:
   full:
+    # All samples take hours, and GitHub ends a job after six, so each stage has its own job.
+    # The job of the unit tests ends with a minute of fresh seeds in the simulation loop.
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [unit, conformance, e2e]
     runs-on: ubuntu-latest
     # Debian 12 has Redis 7.0.15, which the conformance tests compare against.
     container: node:26-bookworm
-    timeout-minutes: 120
+    timeout-minutes: 360
+    env:
+      SLOTSCOPE_SWEEP: '1'
     steps:
       - uses: actions/checkout@v7
       # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.
@@ -27,4 +35,4 @@ jobs:
           init-shell: none
       - run: bash .ci/install --full
       - run: npm ci
-      - run: npm run test:full -- --no-skips
+      - run: npm run test:full -- --no-skips ${{ matrix.stage }}

@@ -7,16 +7,16 @@ import { ROOT } from '../../bin/run.mjs';
 /**
  * The tests to run. `stages` maps each selected test stage (unit, conformance or e2e) to its
  * selected files, where an empty list means all files. If no stage is selected, `suite` determines
- * the tests.
+ * the tests. Whole stages of the full suite are not a selection, so they get its seed and its builds.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
  * @typedef {'quick' | 'gate' | 'slow' | 'full'} Suite
  * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite,
- *   allowsSkips: boolean }} Plan
+ *   isSelection: boolean, allowsSkips: boolean }} Plan
  */
 
 /** @type {readonly Stage[]} */
-const STAGES = ['unit', 'e2e', 'conformance'];
+export const STAGES = ['unit', 'e2e', 'conformance'];
 /**
  * The projects of vitest.config.ts and playwright.config.ts that each suite runs.
  *
@@ -65,7 +65,10 @@ export function planOf(args, files) {
       }
   }
   const suite = gate ? 'gate' : slow ? 'slow' : full ? 'full' : 'quick';
-  return { stages, name, suite, allowsSkips: options['no-skips'] !== true };
+  const isPartOfFull =
+    suite === 'full' && asked.every((word) => STAGES.some((one) => one === word));
+  const isSelection = stages.size > 0 && !isPartOfFull;
+  return { stages, name, suite, isSelection, allowsSkips: options['no-skips'] !== true };
 }
 
 /** @returns {string[]} the paths of all test files, relative to the project's root */

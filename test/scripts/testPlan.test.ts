@@ -85,6 +85,14 @@ describe('the suites', () => {
     expect(plans.map(({ allowsSkips }) => allowsSkips)).toEqual([true, true, false, true]);
   });
 
+  it('can be split into stages, if the suite is the full one', () => {
+    const plans = [['--full', 'e2e'], ['--full', 'e2e/kill'], ['e2e']].map((args) =>
+      planOf(args, FILES),
+    );
+
+    expect(plans.map(({ isSelection }) => isSelection)).toEqual([false, true, true]);
+  });
+
   it('keep the tests of the releases and of past bugs in the gate', () => {
     const promises = listTestFiles().filter(
       (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
@@ -121,6 +129,7 @@ describe('the command that repeats a test', () => {
       stages: new Map([['e2e', ['test/e2e/kill.test.ts']]]),
       name,
       suite: 'quick',
+      isSelection: true,
       allowsSkips: true,
     });
   });

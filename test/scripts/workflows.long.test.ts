@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { STAGES } from '../../scripts/test/testPlan.mjs';
 import { readText } from '../support/tidy/SourceFile.ts';
 
 const workflow = (name: string) => parse(readText(`.github/workflows/${name}.yml`));
@@ -57,6 +58,14 @@ test('the nightly job installs every program, and fails if a test is skipped', (
     'mamba-org/setup-micromamba',
     'bash .ci/install --full',
     'npm ci',
-    'npm run test:full -- --no-skips',
+    'npm run test:full -- --no-skips ${{ matrix.stage }}',
   ]);
+});
+
+test('the nightly jobs check every sample of every stage', () => {
+  const { env, strategy } = workflow('nightly').jobs.full;
+
+  expect(env).toEqual({ SLOTSCOPE_SWEEP: '1' });
+  expect(strategy.matrix.stage.toSorted()).toEqual(STAGES.toSorted());
+  expect(strategy['fail-fast']).toBe(false);
 });
