@@ -24,12 +24,7 @@ const ROOT_PATTERN = fileURLToPath(new URL('.', import.meta.url))
  * other, so no module is loaded twice.
  */
 const NATIVE_SIMULATION = {
-  execArgv: [
-    // The tests of the page's stores supply their own storage.
-    '--no-experimental-webstorage',
-    '--import',
-    new URL('scripts/test/loadSources.mjs', import.meta.url).href,
-  ],
+  execArgv: ['--import', new URL('scripts/test/loadSources.mjs', import.meta.url).href],
   server: {
     deps: {
       external: [

@@ -54,12 +54,12 @@ export function run(program, args, options = {}) {
  *
  * @param {string} script path inside node_modules
  * @param {readonly string[]} args
- * @param {Manner & { nodeFlags?: readonly string[] }} [options]
+ * @param {Manner} [options]
  */
 export function runTool(script, args, options) {
   // Several tools would write colour codes to a file or a pipe too.
   const hasColours = process.stdout.isTTY || process.env['FORCE_COLOR'];
   const env = { ...(!hasColours && { NO_COLOR: '1' }), ...options?.env };
-  const program = [...(options?.nodeFlags ?? []), `node_modules/${script}`, ...args];
+  const program = [`node_modules/${script}`, ...args];
   return run(process.execPath, program, { ...options, env });
 }

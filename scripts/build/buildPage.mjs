@@ -42,9 +42,7 @@ export const DIST = join(ROOT, 'dist');
 export async function buildPart(part, { outDir = DIST, env, hasLowPriority = false } = {}) {
   const config = part === 'site' ? 'vite.site.config.ts' : 'vite.config.ts';
   const args = ['build', '-c', config, '--configLoader=native', '-l', 'warn', '--outDir', outDir];
-  // The page's stores read `localStorage` when they load, about which Node's own storage would warn.
-  const nodeFlags = ['--no-experimental-webstorage'];
-  const options = { env: { ...BUILD_ENV, ...env }, nodeFlags, hasLowPriority };
+  const options = { env: { ...BUILD_ENV, ...env }, hasLowPriority };
   return (await runTool('vite/bin/vite.js', args, options)) === 0;
 }
 

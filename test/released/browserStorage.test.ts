@@ -9,6 +9,7 @@ import { readCard } from '../../src/page/store/saved/readCard.ts';
 import { lessonProgress } from '../../src/page/store/lesson/lessonsDone.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { KEPT_BROWSERS } from './keptRuns.ts';
+import { stubLocalStorage } from '../support/stubLocalStorage.ts';
 
 describe.each(KEPT_BROWSERS)('release $release', ({ database, storage, engineVersion }) => {
   test.each(Object.entries(database.runs))(
@@ -29,7 +30,7 @@ describe.each(KEPT_BROWSERS)('release $release', ({ database, storage, engineVer
   );
 
   test('lesson progress is read, and names lessons that exist', () => {
-    vi.stubGlobal('localStorage', { getItem: (key: string) => storage[key] ?? null });
+    stubLocalStorage({ getItem: (key: string) => storage[key] ?? null });
     onTestFinished(() => void vi.unstubAllGlobals());
 
     expect(lessonProgress()).toEqual({ done: ['takeover'], begun: { name: 'cut-off', step: 2 } });

@@ -17,7 +17,7 @@ import { scopeOf } from '../../src/page/store/homework/assignment.ts';
 import { ownAssignmentLink } from '../../src/page/store/homework/ownAssignment.ts';
 import { ownResult } from '../../src/page/store/homework/ownWork.ts';
 import { setStudentName } from '../../src/page/store/homework/student.ts';
-import { recallText } from '../../src/page/store/remembered.ts';
+import { browserStorage, recallText } from '../../src/page/store/remembered.ts';
 import { csvLinesOf } from '../support/classWords.ts';
 import { lessonIn } from '../support/documentedChallenges.ts';
 import { stubStorage } from '../support/homework.ts';
@@ -138,7 +138,7 @@ test.each(RELEASES)(
       setStudentName('');
       vi.unstubAllGlobals();
     });
-    for (const [key, value] of Object.entries(kept.storage)) localStorage.setItem(key, value);
+    for (const [key, value] of Object.entries(kept.storage)) browserStorage().setItem(key, value);
     setStudentName(recallText('studentName', ''));
 
     const result = ownResult(scopeOf(assignment));

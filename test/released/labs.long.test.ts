@@ -10,6 +10,7 @@ import { stubStorage } from '../support/homework.ts';
 import { replayedTable } from '../support/replayedTable.ts';
 import { labNamed, LabStudent } from '../support/terminal/LabStudent.ts';
 import { readKept } from './keptRuns.ts';
+import { browserStorage } from '../../src/page/store/remembered.ts';
 
 const KNOWN = [...EXERCISES, ...(await loadReleasedExercises())];
 
@@ -50,7 +51,7 @@ test.each(['2683ac6fd', '59d4e79bb'])('%s: an unfinished lab keeps its typed lin
   const storage: Record<string, string> = JSON.parse(readKept(`${release}/labProgress.json`));
   stubStorage();
   onTestFinished(() => void vi.unstubAllGlobals());
-  for (const [key, value] of Object.entries(storage)) localStorage.setItem(key, value);
+  for (const [key, value] of Object.entries(storage)) browserStorage().setItem(key, value);
 
   const { solution } = challengeRecord(labNamed('replication-lab'), 42);
 

@@ -17,6 +17,7 @@ import { stubStorage } from '../support/homework.ts';
 import { replayedTable } from '../support/replayedTable.ts';
 import { readKept } from './keptRuns.ts';
 import { playedLesson } from './playedLesson.ts';
+import { browserStorage } from '../../src/page/store/remembered.ts';
 
 const kept = (name: string) => JSON.parse(readKept(`ae07a300e/${name}.json`));
 const HOMEWORK = kept('ownHomework');
@@ -25,7 +26,7 @@ beforeEach(stubStorage);
 afterEach(() => void vi.unstubAllGlobals());
 
 function fillStorage(values: Record<string, string>): void {
-  for (const [key, value] of Object.entries(values)) localStorage.setItem(key, value);
+  for (const [key, value] of Object.entries(values)) browserStorage().setItem(key, value);
 }
 
 async function openAssignment() {

@@ -5,6 +5,7 @@ import { panelStorage } from '../../src/page/app/panels/panelStorage.ts';
 import { readEmbedding } from '../../src/page/store/embedding.ts';
 import { tracksOfPanels } from '../../src/page/store/layout.ts';
 import { KEPT_SETTINGS } from './keptRuns.ts';
+import { stubLocalStorage } from '../support/stubLocalStorage.ts';
 
 /** The name of each panel in release 21bfdf26, with the present label of its tab. */
 const RELEASED_PANELS = {
@@ -40,7 +41,7 @@ test.each([
 
 test.each(['49606f0', '91b1794d'])('the panel sizes that release %s stored apply', (name) => {
   const storage = KEPT_SETTINGS.find(({ release }) => release === name)?.storage ?? {};
-  vi.stubGlobal('localStorage', { getItem: (key: string) => storage[key] ?? null });
+  stubLocalStorage({ getItem: (key: string) => storage[key] ?? null });
   onTestFinished(() => void vi.unstubAllGlobals());
 
   const sizes = panelStorage.getItem('react-resizable-panels:lower');

@@ -1,9 +1,9 @@
 /** A small lesson and the parts of a result, for the tests of homework. */
-import { vi } from 'vitest';
 import type { StudentResult } from '../../src/model/formats/homework/StudentResult.ts';
 import type { Lesson } from '../../src/model/formats/lessons/Lesson.ts';
 import { ENGINE_VERSION } from '../../src/model/protocol/RunSetup.ts';
 import type { WorldInput } from '../../src/model/protocol/WorldInput.ts';
+import { stubLocalStorage } from './stubLocalStorage.ts';
 
 const text = (en: string) => ({ en, zh: en });
 const A_REPLIED = { reply: 'A', like: 'PONG' } as const;
@@ -51,7 +51,7 @@ export function resultOf(name: string, more: Partial<StudentResult> = {}): Stude
 /** Replaces the browser's storage with an empty one, until `vi.unstubAllGlobals`. */
 export function stubStorage(): void {
   const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
+  stubLocalStorage({
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: (key: string, value: string) => stored.set(key, value),
     removeItem: (key: string) => stored.delete(key),

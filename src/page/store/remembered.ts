@@ -5,6 +5,14 @@
 
 export const STORAGE_PREFIX = 'slotscope.';
 
+/**
+ * Returns the browser's local storage. It throws if the browser blocks storage, and in Node, where the
+ * build and the tools import the page's stores. Node's own global `localStorage` warns when it is read.
+ */
+export function browserStorage(): Storage {
+  return window.localStorage;
+}
+
 export function recall(key: string): unknown {
   return recallForeign(STORAGE_PREFIX + key);
 }
@@ -12,7 +20,7 @@ export function recall(key: string): unknown {
 /** Reads a value by its full key, without Slotscope's prefix. */
 export function recallForeign(key: string): unknown {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null');
+    return JSON.parse(browserStorage().getItem(key) ?? 'null');
   } catch {
     return null;
   }
@@ -20,7 +28,7 @@ export function recallForeign(key: string): unknown {
 
 export function remember(key: string, value: unknown): void {
   try {
-    localStorage.setItem(STORAGE_PREFIX + key, JSON.stringify(value));
+    browserStorage().setItem(STORAGE_PREFIX + key, JSON.stringify(value));
   } catch {
     // Storage can fail in private windows or on a full disk. The preference is then not saved.
   }
@@ -28,8 +36,8 @@ export function remember(key: string, value: unknown): void {
 
 /** Deletes the values whose keys match. */
 export function forgetAll(keys: RegExp): void {
-  for (const key of keysIn(() => localStorage, STORAGE_PREFIX))
-    if (keys.test(key)) localStorage.removeItem(STORAGE_PREFIX + key);
+  for (const key of keysIn(browserStorage, STORAGE_PREFIX))
+    if (keys.test(key)) browserStorage().removeItem(STORAGE_PREFIX + key);
 }
 
 /** Lists the keys that begin with a prefix, without it. Blocked storage has no keys. */

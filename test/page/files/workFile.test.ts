@@ -15,6 +15,7 @@ import { attemptsIn } from '../../../src/page/store/work/StoredChallenge.ts';
 import { work } from '../../../src/page/store/work/work.ts';
 import { stubStorage } from '../../support/homework.ts';
 import { SAMPLE_SEED } from '../../support/sampleOf.ts';
+import { browserStorage } from '../../../src/page/store/remembered.ts';
 
 beforeEach(stubStorage);
 afterEach(() => void vi.unstubAllGlobals());
@@ -67,7 +68,10 @@ test('a file adds no setting, and no work of another student', () => {
   expect([latestNotice(), work.keys()]).toEqual(['fileOtherStudent', ['studentName']]);
 
   openWorkText(fileOf({ studentName: 'ada', 'mark.a': 'solved', theme: 'dark' }));
-  expect([work.read('mark.a'), localStorage.getItem('slotscope.theme')]).toEqual(['solved', null]);
+  expect([work.read('mark.a'), browserStorage().getItem('slotscope.theme')]).toEqual([
+    'solved',
+    null,
+  ]);
 });
 
 test.each([

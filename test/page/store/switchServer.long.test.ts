@@ -6,11 +6,12 @@ import { noticeStore } from '../../../src/page/store/notices.ts';
 import { switchServer } from '../../../src/page/store/switchServer.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 import { workspace } from '../../support/workspace.ts';
+import { stubLocalStorage } from '../../support/stubLocalStorage.ts';
 
 let host: QuickHost;
 beforeEach(async () => {
   const stored = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
+  stubLocalStorage({
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: (key: string, value: string) => stored.set(key, value),
   });

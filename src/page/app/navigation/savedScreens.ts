@@ -2,7 +2,7 @@
  * Keeps the screens whose links have a secret. A tab reads its own copy first, so that two tabs with
  * the same address never replace each other's screen. Local storage serves new tabs and bookmarks.
  */
-import { keysIn } from '../../store/remembered.ts';
+import { browserStorage, keysIn } from '../../store/remembered.ts';
 import { isScreen, type Screen } from './Screen.ts';
 
 const PREFIX = 'slotscope.screen.';
@@ -13,19 +13,18 @@ const SCREENS_MAX = 100;
 
 const inMemory = new Map<string, Screen>();
 const ofTab = (): Storage => sessionStorage;
-const ofBrowser = (): Storage => localStorage;
 
 /** @returns the most durable place that has accepted the screen */
 export function saveScreen(id: string, screen: Screen): 'browser' | 'tab' | 'memory' {
   inMemory.set(id, screen);
   const text = JSON.stringify(screen);
   const isInTab = store(ofTab, id, text);
-  if (store(ofBrowser, id, text)) return 'browser';
+  if (store(browserStorage, id, text)) return 'browser';
   return isInTab ? 'tab' : 'memory';
 }
 
 export function findScreen(id: string): Screen | null {
-  return inMemory.get(id) ?? read(ofTab, id) ?? read(ofBrowser, id);
+  return inMemory.get(id) ?? read(ofTab, id) ?? read(browserStorage, id);
 }
 
 function read(open: () => Storage, id: string): Screen | null {

@@ -1,15 +1,14 @@
 /** The one store of the user's work: program drafts, homework, and the progress in exercises. */
 import { guardLeaving } from '../guardLeaving.ts';
+import { browserStorage } from '../remembered.ts';
 import { workStatusStore } from './workStatus.ts';
 import { WorkStore } from './WorkStore.ts';
 
-export const work: WorkStore = new WorkStore(
-  () => localStorage,
-  () =>
-    workStatusStore.setState(({ revision }) => ({
-      revision: revision + 1,
-      isAtRisk: work.hasUnsaved,
-    })),
+export const work: WorkStore = new WorkStore(browserStorage, () =>
+  workStatusStore.setState(({ revision }) => ({
+    revision: revision + 1,
+    isAtRisk: work.hasUnsaved,
+  })),
 );
 
 export function readWorkText(key: string): string {

@@ -8,13 +8,14 @@ import {
 } from '../../../../src/page/store/lessonEditor/drafts.ts';
 import { mergeWork } from '../../../../src/page/store/work/mergeWork.ts';
 import { work } from '../../../../src/page/store/work/work.ts';
+import { stubLocalStorage } from '../../../support/stubLocalStorage.ts';
 
 let isFull = false;
 
 beforeEach(() => {
   const items = new Map<string, string>();
   isFull = false;
-  vi.stubGlobal('localStorage', {
+  stubLocalStorage({
     get length() {
       return items.size;
     },
