@@ -3,10 +3,10 @@ import type { NewsKind, NodeFact } from '../../../../model/protocol/Gossip.ts';
 import { clusterOf } from '../../cluster/ClusterState.ts';
 import { cellOf, NONE, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../kernel/World.ts';
-import { nodeAt, type InstanceAddress } from '../../sentinel/addresses.ts';
 import { Flag, has, type Master, type SentinelState } from '../../sentinel/SentinelState.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { masterNodeOf } from '../../topology/identity.ts';
+import { listedNode } from '../listedNode.ts';
 import { listReporters } from '../marks/clusterMeter.ts';
 
 /** Stands for a node that the table does not record. In news, it is the sender of the message. */
@@ -58,12 +58,6 @@ function peerFacts(world: World, server: ServerState, column: number): readonly 
   for (const reporter of listReporters(world, server, column))
     if (reporter !== NONE) facts.push(fact('reported', peer, reporter));
   return facts;
-}
-
-/** A Sentinel still lists a replaced pod by its host name while it has only the pod's former IP. */
-function listedNode(world: World, address: InstanceAddress): number {
-  const node = nodeAt(world, address);
-  return node === NONE ? nodeAt(world, { ...address, ip: '' }) : node;
 }
 
 function watchFacts(world: World, master: Master): readonly NodeFact[] {

@@ -1,8 +1,8 @@
 /** Chooses the count that matters most on a Sentinel, and reads it from the replies that it has. */
 import type { Meter } from '../../../../model/protocol/Marks.ts';
-import { nodeAt } from '../../sentinel/addresses.ts';
 import { Flag, has, type Master, type Peer, type Sentinel } from '../../sentinel/SentinelState.ts';
 import { votesNeeded } from '../../sentinel/votes.ts';
+import { listedNode } from '../listedNode.ts';
 import type { ElectionLog } from './ElectionLog.ts';
 import { splitVoters } from './splitVoters.ts';
 import type { TimeoutWatch } from './timeouts.ts';
@@ -52,7 +52,11 @@ function describeCount(
   counted: readonly number[],
 ): Omit<Meter, 'kind' | 'needed'> {
   const all = listSentinels(me, master, () => true);
-  return { node: me.server.process, about: nodeAt(me.world, master), ...splitVoters(all, counted) };
+  return {
+    node: me.server.process,
+    about: listedNode(me.world, master),
+    ...splitVoters(all, counted),
+  };
 }
 
 /** A Sentinel keeps its own opinion and vote in its record of the master. */
@@ -61,6 +65,6 @@ function listSentinels(
   master: Master,
   isCounted: (record: Master | Peer) => boolean,
 ): readonly number[] {
-  const peers = master.sentinels.filter(isCounted).map((peer) => nodeAt(world, peer));
+  const peers = master.sentinels.filter(isCounted).map((peer) => listedNode(world, peer));
   return [...(isCounted(master) ? [server.process] : []), ...peers.toSorted((a, b) => a - b)];
 }

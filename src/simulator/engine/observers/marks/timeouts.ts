@@ -5,11 +5,11 @@ import { clusterOf } from '../../cluster/ClusterState.ts';
 import { isVoter, masterOf } from '../../cluster/membership/roles.ts';
 import { cellOf, NEAR, Near, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../kernel/World.ts';
-import { nodeAt } from '../../sentinel/addresses.ts';
 import { Flag, has, type Master, type Monitored } from '../../sentinel/SentinelState.ts';
 import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { masterNodeOf, replicationChain, virtualUs } from '../../topology/identity.ts';
+import { listedNode } from '../listedNode.ts';
 
 /** A shorter wait is not overdue, because it may just be the round trip of a PING. */
 const WAIT_MIN_US = 200_000;
@@ -88,7 +88,7 @@ export function sentinelWatch(
   const watches = (server.sentinel?.masters ?? []).flatMap((subject) => {
     const wait = sentinelWait(world, server, subject);
     if (wait === null) return [];
-    const peer = nodeAt(world, subject);
+    const peer = listedNode(world, subject);
     const setting = 'down-after-milliseconds' as const;
     const mark = { ...wait, node: server.process, peer, setting };
     return { mark, subject, rank: MASTER_RANKS[wait.state] };
@@ -127,7 +127,7 @@ export function listOverduePeers(world: World, server: ServerState): readonly nu
     (one) => pingWait(world, server, one) !== null,
   );
   return [
-    ...monitored.map((one) => nodeAt(world, one)),
+    ...monitored.map((one) => listedNode(world, one)),
     ...pinged.map((one) => processOf(world, one)),
   ];
 }
