@@ -38,6 +38,7 @@ test('slides have a page for each step and each answer, and leave the learner’
   expect(asking).toMatch(/Redis[\d.]+simulatedbySlotscope/);
   expect(asking).not.toContain('Newmaster');
   expect(step).toMatch(/A\/1haswon\..*Newmaster/);
+  expect(step).toMatch(/\dkeys/);
   expect(step).not.toContain('Itsreplica');
   expect(answer).toContain('Itsreplica');
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');

@@ -5,11 +5,13 @@ import { useFit } from '../useFit.ts';
 import styles from './Marks.module.css';
 
 /** The distance from one bar to the next, in em, and the share of it that a bar fills. */
-const PITCH = { most: 0.57, leastBesideText: 0.42 };
+const PITCH = { most: 0.57, leastBesideText: 0.36 };
 const FILL = 0.62;
 const GAP = 0.6;
 /** The width of the longest usual text, so that the bars keep their size while the number grows. */
 const TEXT_WIDTH = 5.1;
+/** A narrow card, such as that of a slide, keeps only the room for a number of three digits. */
+const SHORT_TEXT_WIDTH = 4.5;
 
 /** A node's keys as bars, followed by their number if there is room. */
 export function KeyBars({
@@ -21,8 +23,7 @@ export function KeyBars({
 }) {
   const { t, all } = useFit();
   const { solid, hollow, atRisk, phrase } = line;
-  const beside = (width - GAP - TEXT_WIDTH) / BARS_MAX;
-  const pitch = Math.min(PITCH.most, beside >= PITCH.leastBesideText ? beside : width / BARS_MAX);
+  const pitch = Math.min(PITCH.most, choosePitch(width));
   const [text = ''] = all([phrase], width - BARS_MAX * pitch - GAP / 2);
   const ends = [0, solid - atRisk, solid, solid + hollow, BARS_MAX];
   return (
@@ -40,6 +41,12 @@ export function KeyBars({
       <span className={text ? undefined : 'visually-hidden'}>{text || longestOf(t, phrase)} </span>
     </p>
   );
+}
+
+function choosePitch(width: number): number {
+  const beside = (textWidth: number): number => (width - GAP - textWidth) / BARS_MAX;
+  if (beside(SHORT_TEXT_WIDTH) < PITCH.leastBesideText) return width / BARS_MAX;
+  return Math.max(PITCH.leastBesideText, beside(TEXT_WIDTH));
 }
 
 function barsPath(first: number, end: number, pitch: number): string {
