@@ -116,10 +116,11 @@ export function fitCard(card: Card, place: Place, context: CardContext, fit: Fit
   const [statusText = '', role = ''] = isSentinel ? [] : fitHeader(card, status, room, fit);
   const cuts = context.hasMeter ? [] : fitCuts(card.cuts, place.tags.width, fit);
   const rows = Math.round(place.tags.height / TAG_HEIGHT) - Number(context.hasMeter);
-  const width = place.tags.width - widthOfCuts(cuts);
+  const { width } = place.tags;
+  // A Sentinel's badges are stacked, and the marks of its cuts take one of their rows.
   const badges = isSentinel
-    ? wanted.slice(0, rows).flatMap((badge) => fitBadges([badge], width, fit))
-    : fitBadges(wanted.slice(0, rows * BADGES_MAX), width, fit);
+    ? wanted.slice(0, rows - Math.sign(cuts.length)).flatMap((one) => fitBadges([one], width, fit))
+    : fitBadges(wanted.slice(0, rows * BADGES_MAX), width - widthOfCuts(cuts), fit);
   return { ...common, status: statusText, role, cuts, badges, icon: null };
 }
 
