@@ -64,7 +64,8 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
   const padding = paddingOf(place.width);
   const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
   const isPaused = card.badges.some(({ key }) => key === 'cards.paused');
-  const tags = <Tags {...{ card, fitted, isInteractive }} />;
+  // A mark can fill the middle of a thin card, where a click must select the node.
+  const tags = <Tags {...{ card, fitted }} isInteractive={isInteractive && place.tags !== null} />;
   return (
     <li
       className={styles.card}
