@@ -22,7 +22,7 @@ test('the mark of a one-way cut stays under the pointer, and opens its link in t
   const before = await mark.boundingBox();
 
   await mark.hover();
-  await expect(ui.cardOf(page, 'B').getByRole('toolbar')).toBeVisible();
+  await expect(ui.cardToolbarOf(ui.cardOf(page, 'B'))).toBeVisible();
   expect((await mark.boundingBox())?.x).toBe(before?.x);
   await mark.click();
 

@@ -12,7 +12,7 @@ const KILL_A = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 0 } }] as c
 async function actionsOf(page: Page, name: string): Promise<Locator> {
   await ui.waitForCards(page);
   await ui.cardOf(page, name).hover({ position: { x: 20, y: 12 } });
-  return ui.cardOf(page, name).getByRole('toolbar').locator('[data-action]');
+  return ui.cardToolbarOf(ui.cardOf(page, name)).locator('[data-action]');
 }
 
 async function drag(page: Page, name: string, to: () => Promise<ui.Point>): Promise<void> {

@@ -28,6 +28,11 @@ export const LAPTOP: Screen = {
   size: { width: 1366, height: 650 },
   kind: 'desktop',
 };
+export const SMALL_LAPTOP: Screen = {
+  name: '1280x720',
+  size: { width: 1280, height: 720 },
+  kind: 'desktop',
+};
 export const PHONE: Screen = { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' };
 export const PRESENTING: Screen = {
   name: '1280x720-presenting',
@@ -35,13 +40,7 @@ export const PRESENTING: Screen = {
   kind: 'presenting',
 };
 /** In this order, one resize or one key leads from each screen to the next. */
-export const SCREENS: readonly Screen[] = [
-  PHONE,
-  DESKTOP,
-  LAPTOP,
-  { name: '1280x720', size: { width: 1280, height: 720 }, kind: 'desktop' },
-  PRESENTING,
-];
+export const SCREENS: readonly Screen[] = [PHONE, DESKTOP, LAPTOP, SMALL_LAPTOP, PRESENTING];
 
 export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
   desktop: 13,

@@ -120,7 +120,11 @@ function stateOfScenario({ name, choices: [choice] }: Scenario, index: number): 
   return [{ name, description: '', setup, inputs, atUs }];
 }
 
-function stateOfScript(name: string, { settings, faults, atS }: Script, seed?: number): State {
+export function stateOfScript(
+  name: string,
+  { settings, faults, atS }: Script,
+  seed?: number,
+): State {
   const description = `${settings} | ${faults.join(' | ')} | paused at ${atS} s`;
   const { setup, inputs } = runOf(faults, settings, seed);
   const atUs = Math.round(atS * SECOND_US);

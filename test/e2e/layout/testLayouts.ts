@@ -68,9 +68,7 @@ class LayoutCheck {
     const card = ui.cardsOf(page).nth(Math.floor(state.atUs / 1_000) % cards.length);
     await card.click({ position: { x: 12, y: 12 } });
     await page.mouse.move(0, 0);
-    // The marks of a narrow card's cuts can take the place of its buttons.
-    const controls = page.locator('[data-card][data-selected] :is([role=toolbar], [data-cut])');
-    await expect(controls.first()).toBeVisible();
+    await expect(ui.cardToolbarOf(page.locator('[data-card][data-selected]'))).toBeVisible();
     const sidePanel = ui.sidePanelOf(page);
     await expect(sidePanel).toBeVisible();
     const selected = { ...state, name: `${state.name}-selected` };

@@ -33,6 +33,10 @@ export function cardOf(page: Page, name: string): Locator {
   return cardsOf(page).filter({ hasText: new RegExp(`^${name}[, ]`) });
 }
 
+export function cardToolbarOf(card: Locator): Locator {
+  return card.getByRole('toolbar');
+}
+
 export interface Point {
   readonly x: number;
   readonly y: number;
