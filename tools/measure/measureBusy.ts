@@ -136,8 +136,8 @@ async function showMeshOf(page: Page, masters: number): Promise<void> {
 
 async function showSentinels(page: Page): Promise<void> {
   await ui.command(page, 'New deployment…');
-  const form = page.getByRole('dialog');
-  await form.getByText('Sentinel', { exact: true }).click();
+  const form = ui.dialogOf(page).filter({ has: ui.replicasField(page) });
+  await ui.modeField(form).selectOption('sentinel');
   await ui.startButton(form).click();
   await ui.openTab(page, 'Sentinels');
   await waitForClock(page, SETTLED_S);
