@@ -116,7 +116,7 @@ test('a run opened from an experiment is saved only after the user applies an in
   };
   await ui.openPage(page, `ask.${Buffer.from(JSON.stringify(question)).toString('base64url')}`);
   await expect(page.getByRole('button', { name: 'Answered' })).toBeVisible();
-  const dots = page.getByRole('slider', { name: /^Runs of/ });
+  const dots = ui.manyRunsOf(page).getByRole('slider', { name: /^Longest outage/ });
   await dots.press('End');
   await dots.press('Enter');
   await expect(ui.rowOf(page, 'A')).toContainText('killed');
