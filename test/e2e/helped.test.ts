@@ -1,13 +1,18 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { SENTINEL_SETUP } from '../../src/model/formats/setup/sentinelSetup.ts';
 import type { TimedInput } from '../../src/model/protocol/WorldInput.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 import * as ui from './ui.ts';
 
+const { ratePerSecond, readPercent } = SENTINEL_SETUP.workload;
+const WRITES_PER_SECOND = ratePerSecond * (1 - readPercent / 100);
+const PARTITION_S = 6;
+
 /** A is isolated from its replicas and the Sentinels, and has discarded its writes by 30 s. */
 const PARTITION: readonly TimedInput[] = [
   {
-    atUs: 6_000_000,
+    atUs: PARTITION_S * 1_000_000,
     input: { type: 'link.cut', from: [0], to: [1, 2, 3, 4, 5], ways: 'both', clients: false },
   },
   { atUs: 12_000_000, input: { type: 'link.heal', fault: 'all' } },
@@ -36,7 +41,10 @@ test('one click leads from a loss in a Sentinel partition to a setting that limi
     ui.helpedListOf(page).getByRole('row', { name: t('helped.original') }),
   );
   const after = await lostIn(guard);
+  // The last ACK arrives in second 5. Its lag exceeds 2 in second 8, and the master checks it once a second.
+  expect(Math.floor(PARTITION_S + after / WRITES_PER_SECOND)).toBe(8);
   expect(after).toBeLessThan((2 * before) / 3);
+  expect(await lostIn(changeOf(page, /^WAIT 1 100 /))).toBe(0);
 
   await test.step('the row opens in Compare, with the same figures', async () => {
     await guard.getByRole('button').click();
