@@ -34,7 +34,7 @@ for (const [card, settings, name, peers] of CASES)
 
     for (const screen of [LAPTOP, SMALL_LAPTOP, PHONE]) {
       await views.check(card, screen, (measured) => layoutFaultsIn(measured, screen, deployment));
-      await expect(ui.cardToolbarOf(selected).locator('[data-action="kill"]')).toBeVisible();
+      await expect(ui.cardKillButton(selected)).toBeVisible();
       await expect(selected.locator('[data-cut]').first()).toBeVisible();
     }
     expect(views.faults).toEqual([]);

@@ -15,7 +15,7 @@ async function expectReadable(page: Page): Promise<void> {
 
 async function killCard(page: Page, name: string): Promise<void> {
   await ui.clickNode(page, name);
-  await ui.cardOf(page, name).locator('[data-action="kill"]').click();
+  await ui.cardKillButton(ui.cardOf(page, name)).click();
   await expect(ui.nodeOf(page, name)).toContainText('killed');
 }
 

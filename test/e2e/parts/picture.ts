@@ -37,6 +37,10 @@ export function cardToolbarOf(card: Locator): Locator {
   return card.getByRole('toolbar');
 }
 
+export function cardKillButton(card: Locator): Locator {
+  return cardToolbarOf(card).locator('[data-action="kill"]');
+}
+
 export interface Point {
   readonly x: number;
   readonly y: number;
