@@ -136,7 +136,7 @@ async function showMeshOf(page: Page, masters: number): Promise<void> {
 
 async function showSentinels(page: Page): Promise<void> {
   await ui.command(page, 'New deployment…');
-  const form = ui.dialogOf(page).filter({ has: ui.replicasField(page) });
+  const form = ui.dialogOf(page);
   await ui.modeField(form).selectOption('sentinel');
   await ui.startButton(form).click();
   await ui.openTab(page, 'Sentinels');
