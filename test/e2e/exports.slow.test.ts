@@ -103,7 +103,8 @@ test('each slide has the caption and the nodes’ state of its step in the page'
       const hidden = await shown.locator('.visually-hidden').allTextContents();
       const numbers = (await shown.allInnerTexts())
         .join('\n')
-        .match(/^.*(?:\d\d|FAIL|killed|master).*$/gm)
+        // A slide's card is narrower, so a stopped node's state takes the place of its former role.
+        .match(/^(?!Was master).*(?:\d\d|FAIL|[Kk]illed|[Mm]aster).*$/gm)
         ?.filter((line) => !hidden.some((one) => one.trim() === line.trim()));
       expect(
         numbers?.filter((line) => !text.includes(line.replaceAll(/[\s\u2066-\u2069]/g, ''))),
