@@ -33,6 +33,14 @@ export function cardOf(page: Page, name: string): Locator {
   return cardsOf(page).filter({ hasText: new RegExp(`^${name}[, ]`) });
 }
 
+export function cardToolbarOf(card: Locator): Locator {
+  return card.getByRole('toolbar');
+}
+
+export function cardKillButton(card: Locator): Locator {
+  return cardToolbarOf(card).locator('[data-action="kill"]');
+}
+
 export interface Point {
   readonly x: number;
   readonly y: number;
