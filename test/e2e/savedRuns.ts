@@ -7,11 +7,13 @@ export interface SavedRunDatabase {
   readonly runFiles: Readonly<Record<string, string>>;
 }
 
-/** The page must have created the database already. */
+/** The page creates the database when it first needs it. Opening it here earlier would create one without stores. */
 export function readDatabase(page: Page): Promise<SavedRunDatabase> {
   return page.evaluate(async () => {
     const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    if ((await indexedDB.databases()).every(({ name }) => name !== 'slotscope'))
+      return { runs: {}, runFiles: {} };
     const database = await resultOf(indexedDB.open('slotscope'));
     const read = async (name: string) => {
       const store = database.transaction(name).objectStore(name);

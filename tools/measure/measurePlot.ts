@@ -45,6 +45,7 @@ async function timeAction(page: Page, points: number, act: () => Promise<unknown
 export async function measurePlot(harness: Harness): Promise<void> {
   const first = await harness.openPage(3);
   await ui.killAButton(first).click();
+  await ui.openTimeoutSlider(first);
   const offer = first.getByRole('button', { name: /^Plot the outage/ }).first();
   await offer.waitFor();
   report({ from: 'the slider', runs: 80, ...(await timeAction(first, 4, () => offer.click())) });

@@ -40,7 +40,7 @@ export async function takeManualPictures(
       viewport: isPreview ? PREVIEW_VIEWPORT : VIEWPORT,
       reducedMotion: 'reduce',
     });
-    page.setDefaultTimeout(60_000);
+    page.setDefaultTimeout(300_000);
     await page.goto(
       (await harness.url()) + (typeof opens === 'string' ? opens : await linkTo(opens)),
     );

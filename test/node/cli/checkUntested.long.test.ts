@@ -222,6 +222,7 @@ spec:
 `,
     'main.tf': 'variable "redis_url" {\n}\n',
     'task.json': '{ "containerDefinitions": [{ "name": "redis", "image": "team/redis-jobs:1" }] }',
+    'tsconfig.json': '{ "include": ["src/", "api/*.yaml"] }',
     Makefile: `cli:
 \tdocker run --rm -it --link cache redis:7 redis-cli -h cache
 web:

@@ -11,7 +11,7 @@ const RUN_DAYS_MAX = 10;
 const EXPERIMENT_DAYS_MAX = 1_000;
 /** Each failure of a machine is two inputs, and a run has a limited number of inputs. */
 const FAILURES_MAX = 4_000;
-/** The CPU time of the simulation, from docs/reference/benchmarks.md, for the estimate in a refusal. */
+/** The CPU time of the simulation on an average machine (`npm run bench -- --only day`), for the estimate in a refusal. */
 const CPU_US_PER_NODE_SECOND = 50;
 const CPU_US_PER_COMMAND = 5;
 

@@ -23,6 +23,9 @@ const CALL =
 /** Matches a call in escaped quotes, which a script passes to another shell. */
 const QUOTED_CALL = /\\"((?:redis|valkey)-[^"\\]{1,999})\\"/g;
 
+/** With one of these options, the program prints a text and exits. */
+const QUERY = /^\s*--(?:version|help|test-memory|check-system)\b/;
+
 const INCLUDES_MAX = 4;
 const CALL_STEPS = 100;
 
@@ -58,6 +61,7 @@ export function serverCallsIn(
   return [...command.replaceAll(QUOTED_CALL, ';$1;').matchAll(CALL)].filter(
     ({ 2: rest = '', index }) => {
       budget.spend(CALL_STEPS + command.length / 16, at);
+      if (QUERY.test(rest)) return false;
       return rest.trim().length >= 2 || /^\s*(?:\$ |\S*\/)?$/.test(command.slice(0, index));
     },
   );

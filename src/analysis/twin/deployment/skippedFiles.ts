@@ -20,7 +20,6 @@ const NO_SCRIPT =
 const CONTAINER_RUN = /\b(?:docker|podman|nerdctl) +(?:container +|service +)?(?:run|create) /;
 /** After its image, a server's command has nothing, an option, a file or the program, or the shell's next operator. */
 const SERVER_COMMAND = /^(?:$|[-&|;>#]|2>)|-(?:server|sentinel)$|\.conf$/;
-const QUERY = /^\s*(?:--version|--help|-v)\b/;
 
 /** The other options of `docker run` take a value, which may look like an image. */
 const FLAG = /^-[ditP]+$|^--(?:rm|detach|init|privileged|read-only|interactive|tty)$|^-.*=/;
@@ -65,9 +64,7 @@ function findCommand(
     project.files.some((one) => /dockerfile/i.test(baseName(one.name)) && one.text.includes(own));
   return commandsIn(text, name).find(({ text: command, at }) => {
     if (/^\s*@?(?:echo|printf)\b/.test(command)) return false;
-    const calls = serverCallsIn(command, at, project);
-    if (calls.length > 0)
-      return !isRead && !isOfImage && calls.some(({ 2: rest = '' }) => !QUERY.test(rest));
+    if (serverCallsIn(command, at, project).length > 0) return !isRead && !isOfImage;
     const [image = '', first = ''] = imageAndCommandOf(command);
     return (
       isServerImage(image) &&

@@ -52,6 +52,12 @@ test('a lowercase dockerfile is read, and a replica needs a user if the default 
   expect(problems.map(({ code }) => code)).toEqual(['noMasterUser']);
 });
 
+test('a script that only prints the versions of servers deploys none', async () => {
+  const script = 'ssh db1 redis-server --version\nssh db2 valkey-server --help\n';
+
+  expect((await readAsFiles({ 'versions.sh': script })).deployments).toEqual([]);
+});
+
 test('a shell with -s runs the script in its input', async () => {
   const command = ['sh', '-c', 'bash -s <<EOF\nredis-server --replicaof master 6379\nEOF'];
   const { groups } = await planOf({

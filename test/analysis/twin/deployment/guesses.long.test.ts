@@ -184,13 +184,41 @@ test('projects with the same container name are separate, although they join one
   });
 });
 
+test('a file that repeats every key of its services is an alternative', async () => {
+  const report = await check({
+    'compose.yml': compose({
+      main: server(),
+      copy: server('--replicaof main 6379', { ports: [] }),
+    }),
+    'compose.solo.yml': compose({ main: server('--requirepass secret1') }),
+  });
+
+  expect(report).toMatchObject({ sizes: [1, 2], isComplete: true });
+});
+
+test('Sentinels that use their machine’s address stay in a project that has the whole deployment', async () => {
+  const project = (options: string): string =>
+    compose({
+      main: server(options),
+      copy: server('--replicaof main 6379', { ports: [] }),
+      watch: sentinel('10.0.0.1'),
+    });
+
+  const report = await check({
+    'a/compose.yml': project(''),
+    'b/compose.yml': project('--replica-announce-ip 10.0.0.1'),
+  });
+
+  expect(report.sizes).toEqual([3, 3]);
+});
+
 test('an error that exists only if a complete file is an override is a warning', async () => {
   const files = {
     'compose.yml': compose({
       main: server(),
       copy: server('--replicaof main 6379', { ports: [] }),
     }),
-    'compose.solo.yml': compose({ main: server('--requirepass secret1') }),
+    'compose.solo.yml': compose({ main: { image, command: 'redis-server --requirepass secret1' } }),
   };
 
   const found = await check(files);

@@ -67,9 +67,14 @@ export class MachineAddresses {
     const users = this.#references.flatMap((one) =>
       one.host === host && one.port === port ? one.from : [],
     );
-    const publishing = this.#servers.filter(
+    const reachable = this.#servers.filter(
       (one) => publishes(one, port) && !areAlternatives(from.workload, one.workload),
     );
+    const own = reachable.filter((one) => placeOf(one) === placeOf(from));
+    // A project with a master and its replicas is a whole deployment, and another such project is an alternative to it.
+    const isWhole =
+      own.some((one) => this.#isFollowedByName(one)) && !this.#namesOtherMachine(address, from);
+    const publishing = isWhole ? own : reachable;
     if (publishing.length === 0 || !this.#isOfMachine(host, users)) return null;
     const owners = [...this.#stated].flatMap(([place, hosts]) =>
       hosts.includes(host) ? place : [],
@@ -102,17 +107,14 @@ export class MachineAddresses {
   /** Each preference applies only if some server satisfies it. */
   #mostLikely(
     servers: readonly Member[],
-    { host, port }: TargetAddress,
+    address: TargetAddress,
     from: Member,
     users: readonly Member[],
   ): readonly Member[] {
+    const { host } = address;
     const own = placeOf(from);
-    const namesOtherMachine = this.#references.some(
-      (one) =>
-        placeOf(one.from) === own && one.port === port && one.host !== host && isIp(one.host),
-    );
     const isSelfContained =
-      !namesOtherMachine &&
+      !this.#namesOtherMachine(address, from) &&
       (users.some((one) => isServer(one) && placeOf(one) === own) ||
         users.every((one) => placeOf(one) === own));
     const folder = commonFolder(users.map(({ workload }) => workload.at.file));
@@ -130,6 +132,17 @@ export class MachineAddresses {
     return preferences.reduce(
       (left, test) => (left.some(test) ? left.filter(test) : left),
       servers,
+    );
+  }
+
+  #namesOtherMachine({ host, port }: TargetAddress, from: Member): boolean {
+    return this.#references.some(
+      (one) =>
+        placeOf(one.from) === placeOf(from) &&
+        one.port === port &&
+        one.host !== host &&
+        isIp(one.host) &&
+        !this.#names.has(one.host),
     );
   }
 

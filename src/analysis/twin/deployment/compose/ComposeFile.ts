@@ -16,8 +16,12 @@ import type { Project } from '../Project.ts';
 
 export function isCompose(root: Tree): boolean {
   if (root.has('kind', 'jobs', 'stages')) return false;
-  if (root.has('services', 'include'))
-    return root.get('services').isMap || (root.get('include').isList && !root.has('services'));
+  if (root.has('services')) return root.get('services').isMap;
+  // The configurations of many other tools, such as tsconfig.json, include folders or patterns.
+  if (root.has('include'))
+    return root
+      .get('include')
+      .items.some((one) => one.has('path') || /^[^*]+\.ya?ml$/.test(one.peek));
   const isService = (one: Tree): boolean =>
     (one.has('build') || one.get('image').peek !== '') &&
     one.entries.every(([key]) => /^[a-z_]+$/.test(key) && !/^(?:enabled|tag)$/.test(key));

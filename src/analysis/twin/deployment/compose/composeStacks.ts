@@ -62,6 +62,15 @@ export function overrideFacts(
   return [problemAt('warning', 'unknownOverride', name, service.at, params)];
 }
 
+/** An override has only the keys that it changes, so a file that repeats every key of its services replaces the other. */
+function restates(base: Tree, file: Tree): boolean {
+  const hasAllKeys = ([name, service]: readonly [string, Tree]): boolean => {
+    const { entries } = base.get('services').child(name);
+    return entries.length > 2 && entries.every(([key]) => service.child(key).isPresent);
+  };
+  return isComplete(file) && file.get('services').entries.every(hasAllKeys);
+}
+
 function isComplete(file: Tree): boolean {
   return file.get('services').children.every((one) => one.has('image', 'build', 'extends'));
 }
@@ -117,6 +126,8 @@ function stacksInFolder(files: readonly Tree[]): readonly Stack[] {
   const others = files.filter((file) => file !== base && !overrides.includes(file));
   return [
     [base, ...overrides],
-    ...others.map((file) => (isOverrideOf(base, file) ? [base, file] : [file])),
+    ...others.map((file) =>
+      isOverrideOf(base, file) && !restates(base, file) ? [base, file] : [file],
+    ),
   ];
 }
