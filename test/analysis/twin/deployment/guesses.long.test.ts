@@ -212,6 +212,16 @@ test('Sentinels that use their machine’s address stay in a project that has th
   expect(report.sizes).toEqual([3, 3]);
 });
 
+test('a name of another project’s container may be that of its machine, and gives no error about networks', async () => {
+  const report = await check({
+    'a/compose.yml': compose({ db1: server('', { networks: ['left'] }) }),
+    'b/compose.yml': compose({ db2: server('--replicaof db1 6379', { networks: ['right'] }) }),
+  });
+
+  expect(report.errors).toEqual(['no-failover']);
+  expect(report.find('unknown-host')?.title).toContain('a container of another Compose project');
+});
+
 test('an error that exists only if a complete file is an override is a warning', async () => {
   const files = {
     'compose.yml': compose({

@@ -73,7 +73,9 @@ export class MachineAddresses {
     const own = reachable.filter((one) => placeOf(one) === placeOf(from));
     // A project with a master and its replicas is a whole deployment, and another such project is an alternative to it.
     const isWhole =
-      own.some((one) => this.#isFollowedByName(one)) && !this.#namesOtherMachine(address, from);
+      own.some((one) => this.#isFollowedByName(one)) &&
+      !this.#namesOtherMachine(address, from) &&
+      this.#mayHaveAddress(from, host);
     const publishing = isWhole ? own : reachable;
     if (publishing.length === 0 || !this.#isOfMachine(host, users)) return null;
     const owners = [...this.#stated].flatMap(([place, hosts]) =>
@@ -120,10 +122,7 @@ export class MachineAddresses {
     const folder = commonFolder(users.map(({ workload }) => workload.at.file));
     const preferences: readonly ((server: Member) => boolean)[] = [
       mayLead,
-      (one) =>
-        !this.#stated
-          .get(placeOf(one))
-          ?.some((stated) => stated !== host && isIp(stated) && isIp(host)),
+      (one) => this.#mayHaveAddress(one, host),
       (one) => isSelfContained && placeOf(one) === own,
       (one) => !this.#isFollowedByName(one),
       (one) => pathInside(folder, one.workload.at.file) !== null,
@@ -133,6 +132,12 @@ export class MachineAddresses {
       (left, test) => (left.some(test) ? left.filter(test) : left),
       servers,
     );
+  }
+
+  /** A machine that states its IP addresses probably has no other. */
+  #mayHaveAddress(member: Member, host: string): boolean {
+    const stated = this.#stated.get(placeOf(member))?.filter(isIp) ?? [];
+    return !isIp(host) || stated.length === 0 || stated.includes(host);
   }
 
   #namesOtherMachine({ host, port }: TargetAddress, from: Member): boolean {

@@ -21,7 +21,11 @@ const OF_ONE_MACHINE = /^(?:oneMachine|sharedVolume|unknownSharedConf)$/;
 
 const RULES: Readonly<Record<string, GuessRule>> = {
   assumeMachineAddress: { stated: RELATED, simulated: RELATED, isOpen: false },
-  unknownHost: { stated: RELATED, simulated: RELATED, isOpen: false },
+  unknownHost: {
+    stated: new RegExp(`${RELATED.source}|^(?:otherNetwork|wrongPort)$`),
+    simulated: RELATED,
+    isOpen: false,
+  },
   assumeOneCluster: { stated: RELATED, simulated: RELATED, isOpen: false },
   assumeSameDockerHost: { stated: OF_ONE_MACHINE, simulated: OF_ONE_MACHINE, isOpen: false },
   unknownMachine: { stated: RELATED, simulated: ANY, isOpen: true },
