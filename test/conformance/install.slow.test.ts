@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../bin/run.mjs';
+import { runInShell } from './manual/runInShell.ts';
 
 function findExample(pattern: RegExp): string {
   const [example] = pattern.exec(readFileSync(join(ROOT, 'README.md'), 'utf8')) ?? [];
@@ -34,9 +35,9 @@ function cloneWithPage(clone: string): void {
 }
 
 test(
-  'the README’s examples run after installing a Git URL of the last commit',
-  { timeout: 540_000 },
-  () => {
+  'the README’s examples run, and the page is served, after installing a Git URL of the last commit',
+  { timeout: 900_000 },
+  async () => {
     const cwd = mkdtempSync(join(tmpdir(), 'slotscope-'));
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
     const run = (command: string) => execSync(command, { cwd, encoding: 'utf8', stdio: 'pipe' });
@@ -53,5 +54,9 @@ test(
     expect(run(`${findExample(/^npx slotscope check values.*/m)} || test $? = 1`)).toContain(
       '3 Sentinels',
     );
+
+    const { output } = await runInShell('npx slotscope', cwd, { PORT: 0 });
+    const page = await fetch(/http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0] ?? output);
+    expect(await page.text()).toContain('<title>Slotscope');
   },
 );

@@ -137,9 +137,7 @@ test('a deployment whose master has an unknown image is not tested', async () =>
   expect(exitCodeOf(report)).toBe(1);
 });
 
-test.each<
-  [name: string, service: string, files: Record<string, string>, title: string | undefined]
->([
+test.each<[name: string, service: string, files: Record<string, string>, title: string]>([
   [
     'HAProxy',
     '{ image: "haproxy:3.2", volumes: ["./lb:/usr/local/etc/haproxy"] }',
@@ -164,12 +162,12 @@ test.each<
     { 'haproxy.cfg': 'listen db\n  tcp-check expect string role:master\n' },
     'The proxy haproxy.cfg',
   ],
-  ['HAProxy for HTTP', '{ image: haproxy, ports: ["80:80"] }', {}, undefined],
+  ['HAProxy for HTTP', '{ image: haproxy, ports: ["80:80"] }', {}, 'no finding'],
   [
     'nginx for HTTP',
     '{ image: nginx, depends_on: [cache], environment: { URL: "redis://cache:6379" } }',
     {},
-    undefined,
+    'no finding',
   ],
 ])(
   '%s does not fail the check, and is reported if it leads to a server',
@@ -179,7 +177,8 @@ test.each<
     const report = await runCheck([folder], { ignore: 'no-failover' });
     const found = report.findings.filter(({ id }) => id.startsWith('unknown-proxy/'));
 
-    expect(found.map((one) => one.title)).toEqual(title ? [expect.stringContaining(title)] : []);
+    expect(found[0]?.title ?? 'no finding').toContain(title);
+    expect(found.length).toBeLessThan(2);
     expect(exitCodeOf(report)).toBe(0);
   },
 );

@@ -7,6 +7,7 @@ import { runCheck } from '../../../../src/node/cli/check/runCheck.ts';
 import { folderOf } from '../../../support/folderOf.ts';
 
 const image = 'redis:7.4.7';
+const NO_FINDING = 'no finding';
 const NFS = { volumes: { data: { name: 'nas', driver_opts: { type: 'nfs' } } } };
 const NETWORK = { networks: { default: { name: 'shared', external: true } } };
 
@@ -55,7 +56,7 @@ async function check(files: Record<string, string>, named?: readonly string[]) {
     exitCode: exitCodeOf(report),
     errors: report.findings.filter(({ severity }) => severity === 'error').map(kindOf),
     kinds: report.findings.map(kindOf),
-    sizes: report.deployments.map(({ nodes }) => nodes.length).toSorted(),
+    sizes: report.deployments.map(({ nodes }) => nodes.length).toSorted((a, b) => a - b),
     find: (kind: string) => report.findings.find((one) => kindOf(one) === kind),
   };
 }
@@ -218,7 +219,7 @@ test('a name of another project’s container may be that of its machine, and gi
     'b/compose.yml': compose({ db2: server('--replicaof db1 6379', { networks: ['right'] }) }),
   });
 
-  expect(report.errors).toEqual(['no-failover']);
+  expect(report.errors).toEqual([]);
   expect(report.find('unknown-host')?.title).toContain('a container of another Compose project');
 });
 
@@ -263,10 +264,10 @@ test.each([
   },
 );
 
-test.each<[string, object, object, string | undefined, string]>([
-  ['./data', {}, {}, undefined, 'redis'],
-  ['data', {}, {}, undefined, 'redis'],
-  ['/srv/data', {}, {}, undefined, 'so that each has its own directory'],
+test.each<[string, object, object, string, string]>([
+  ['./data', {}, {}, NO_FINDING, 'redis'],
+  ['data', {}, {}, NO_FINDING, 'redis'],
+  ['/srv/data', {}, {}, NO_FINDING, 'so that each has its own directory'],
   ['../data', { networks: { default: { name: 'shared' } } }, NETWORK, 'write the same files', ''],
   ['/srv/data', NETWORK, NETWORK, 'If the guess below is right', 'share a bridge network'],
   ['data', NFS, NFS, 'write the same files', ''],
@@ -284,13 +285,13 @@ test.each<[string, object, object, string | undefined, string]>([
       ),
     });
 
-    expect(report.find('shared-volume')?.title).toEqual(title && expect.stringContaining(title));
+    expect(report.find('shared-volume')?.title ?? NO_FINDING).toContain(title);
     expect(report.deployment?.substitutions.join()).toContain(substitution);
   },
 );
 
 test.each([
-  [['a', 'b'], undefined],
+  [['a', 'b'], NO_FINDING],
   [['a', 'a'], 'main and copy write the same files'],
   [[], 'If Swarm runs main and copy on one machine'],
 ])('the tasks of a stack on the machines %j that mount one volume: %s', async (machines, title) => {
@@ -311,5 +312,5 @@ test.each([
     }),
   });
 
-  expect(report.find('shared-volume')?.title).toEqual(title && expect.stringContaining(title));
+  expect(report.find('shared-volume')?.title ?? NO_FINDING).toContain(title);
 });

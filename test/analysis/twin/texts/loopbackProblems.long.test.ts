@@ -40,20 +40,20 @@ test('another list gives the address that a node’s own line lacks', async () =
 test('the loopback address is no machine whose failure gives an error', async () => {
   const { findings } = await checkText(nodesText('b', local('bcdef')));
 
-  expect(findings.map(({ id }) => id)).toEqual(['info-loopback/pasted-text']);
-  expect(findings[0]?.fix).toContain('cluster-announce-ip');
+  expect(findings!.map(({ id }) => id)).toEqual(['info-loopback/pasted-text']);
+  expect(findings![0]?.fix).toContain('cluster-announce-ip');
 });
 
 test('the results that do not depend on that address remain', async () => {
   const list = nodesText('a', { ...at('10.3.0.1', 'ad'), ...local('bce'), f: null });
   const { findings } = await checkText(list);
 
-  expect(findings.map(({ id }) => id).toSorted()).toEqual([
+  expect(findings!.map(({ id }) => id).toSorted()).toEqual([
     'info-loopback/pasted-text',
     'no-replica/pasted-text',
     'one-machine/10.3.0.1',
   ]);
-  expect(findings.map(({ title, detail, fix }) => title + detail + fix).join()).not.toContain(
+  expect(findings!.map(({ title, detail, fix }) => title + detail + fix).join()).not.toContain(
     '192.0.2.',
   );
 });
