@@ -1,4 +1,5 @@
 /** Checks for the statements about rollouts, restarts, slot migrations and lasting problems. */
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import type { RestartNote } from '../../../src/analysis/runs/headline/restartNotes.ts';
 import { SECOND_US } from '../../../src/model/base/timeUnits.ts';
 import type { Hazard } from '../../../src/model/protocol/Hazard.ts';
@@ -196,14 +197,17 @@ function isUndisturbed({ inputs }: Evidence['run']): boolean {
   return !lines.includes(null) && own.every(isOfMigration) && /IMPORTING/.test(own[0] ?? '');
 }
 
+function wasTyped(run: RecordedRun, option: string): boolean {
+  return run.inputs.some(
+    ({ input }) => input.type === 'console.command' && input.argv.includes(option),
+  );
+}
+
 export const ACTIVITY_CHECKS: StatementChecks<Kinds> = {
   moving: ({ move, isAtomic }, { run, now }) =>
     unless(
-      run.inputs.some(
-        ({ input }) =>
-          input.type === 'console.command' &&
-          input.argv.includes(isAtomic ? '--atomic' : '--cluster'),
-      ) || (isAtomic ? run.logged('migration.started').length > 0 : isOpen({ now }, move.slot)),
+      wasTyped(run, isAtomic ? '--atomic' : '--cluster') ||
+        (isAtomic ? run.logged('migration.started').length > 0 : isOpen({ now }, move.slot)),
       'no migration has begun',
     ),
   slotOpen: ({ move }, evidence) =>
@@ -249,8 +253,10 @@ export const ACTIVITY_CHECKS: StatementChecks<Kinds> = {
       'one of them does not list it',
     ),
   unfinishedJob: ({ done, demoted }, { run, now }) =>
-    unless(done === 0 || run.logged('migration.started').length > 0, 'no migration has begun') ??
-    unless(demoted < 0 || !now.isMaster(demoted), 'that node is a master'),
+    unless(
+      done === 0 || run.logged('migration.started').length > 0 || wasTyped(run, '--cluster'),
+      'no migration has begun',
+    ) ?? unless(demoted < 0 || !now.isMaster(demoted), 'that node is a master'),
   cause: ({ cause }, { run, now }) =>
     wrongCause(run, cause.id, { ...factsOfCause(cause, (node) => now.nameOf(node)) }),
   hazard: ({ hazard }, evidence) =>
