@@ -28,10 +28,14 @@ export function addressIn(line: DirectiveLine): TargetAddress {
   return targetOf(...words.slice(/^sentinel$/i.test(words[0] ?? '') ? 3 : 1));
 }
 
-/** Returns the hosts that a member replicates from or monitors. */
-export function masterHostsOf({ variants }: Member): readonly string[] {
+/** Returns the addresses that a member replicates from or monitors. */
+export function masterAddressesOf({ variants }: Member): readonly TargetAddress[] {
   const lines = variants.flatMap((one) => [...monitorsIn(one), replicaofIn(one) ?? []].flat());
-  return lines.map((line) => addressIn(line).host);
+  return lines.map(addressIn);
+}
+
+export function masterHostsOf(member: Member): readonly string[] {
+  return masterAddressesOf(member).map(({ host }) => host);
 }
 
 export function isOwnHost(host: string): boolean {

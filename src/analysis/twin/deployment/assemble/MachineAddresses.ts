@@ -6,16 +6,8 @@ import { folderOf, pathInside } from '../../../../model/base/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { isIp } from '../../texts/topology/ReportedAddress.ts';
 import { areAlternatives } from '../compose/conflicts.ts';
-import { addressIn, isOwnHost, publishes, type TargetAddress } from './Directory.ts';
-import {
-  isServer,
-  lineOf,
-  mayLead,
-  monitorsIn,
-  replicaofIn,
-  wordsOf,
-  type Member,
-} from './Member.ts';
+import { isOwnHost, masterAddressesOf, publishes, type TargetAddress } from './Directory.ts';
+import { isServer, lineOf, mayLead, wordsOf, type Member } from './Member.ts';
 
 export interface MachineLookup {
   /** The servers at the address, on the chosen machine. The list is empty if the files deploy none. */
@@ -183,8 +175,7 @@ function mapped({ host, port }: TargetAddress, { pod }: Member): TargetAddress {
 }
 
 function referencesOf(from: Member): readonly Reference[] {
-  const lines = from.variants.flatMap((one) => [...monitorsIn(one), replicaofIn(one) ?? []].flat());
-  return lines.map((line) => ({ ...mapped(addressIn(line), from), from }));
+  return masterAddressesOf(from).map((address) => ({ ...mapped(address, from), from }));
 }
 
 /** Returns the addresses that a member announces, binds to on its machine, or publishes its ports on. */

@@ -7,6 +7,7 @@ import type { Fact } from '../../texts/TextReading.ts';
 import { DNS_NAMESPACE, type NetworkPolicy } from '../kubernetes/networkPolicies.ts';
 import { matchSelector, type SelectorMatch } from '../kubernetes/selectors.ts';
 import { problemAt } from '../problemAt.ts';
+import { listWords } from '../yaml/listWords.ts';
 import type { Tree } from '../../../../model/formats/yaml/Tree.ts';
 import { membersIn, type TwinDeployment } from './TwinDeployment.ts';
 import { isOfBitnami, isServer, valueOf, type Chosen, type Member } from './Member.ts';
@@ -65,10 +66,6 @@ function chooseDistinct(members: readonly Member[]): readonly Member[] {
     counts.set(key, count);
     return count <= 2;
   });
-}
-
-function listWords(tree: Tree): readonly string[] {
-  return [tree.peek, ...tree.entries.map(([key]) => key), ...tree.children.flatMap(listWords)];
 }
 
 /** A port that a variable decides is NaN. */

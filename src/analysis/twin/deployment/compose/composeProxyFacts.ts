@@ -10,6 +10,7 @@ import {
   USUAL_PROXY,
 } from '../proxies.ts';
 import type { DeployedWorkload } from '../Workload.ts';
+import { listWords } from '../yaml/listWords.ts';
 import { countKeyOf } from './scaling.ts';
 import type { Stack } from './Stack.ts';
 
@@ -32,7 +33,7 @@ export function composeProxyFacts(
     PROXIES_SERVER.test(settings) ||
     settings.matchAll(/(?<![\w.-])([\w.-]+):\d+\b/g).some(([, host = '']) => hosts.has(host));
   const neighbours = ['depends_on', 'links', 'environment'].flatMap((key) =>
-    wordsIn(service.get(key)),
+    listWords(service.get(key)),
   );
   const isBeside = [image, name, ...neighbours].some(
     (word) => NAMES_SERVER.test(word) || hosts.has(word),
@@ -51,9 +52,5 @@ function settingsOf({ argv, options = [], mounts, build = [] }: Container, servi
     CONF_NAMES.flatMap((name) => volume.fileAt(name) ?? []),
   );
   const texts = [...argv, ...options, ...files].map(({ text }) => text.replaceAll(/#.*/g, ''));
-  return [...texts, ...wordsIn(service.get('ports'))].join('\n');
-}
-
-function wordsIn(tree: Tree): readonly string[] {
-  return [tree.peek, ...tree.entries.map(([key]) => key), ...tree.children.flatMap(wordsIn)];
+  return [...texts, ...listWords(service.get('ports'))].join('\n');
 }

@@ -30,14 +30,13 @@ export function composeStacks(
       ),
   );
   const named = own.filter(isOrdered);
-  const ofMachines = named.filter((one) => named.some((other) => areOfTwoMachines(one, other)));
+  const clashing = named.filter((one) => named.some((other) => areOfTwoMachines(one, other)));
+  const ofMachines = named.filter((one) => clashing.some((other) => haveOneStem(one, other)));
   const found = own.filter((one) => !isOrdered(one));
   const folders = [...new Set(found.map(({ at }) => folderOf(at.file)))];
   return [
-    ...namedStacks(named.filter((one) => !ofMachines.some((other) => haveOneStem(one, other)))),
-    ...named
-      .filter((one) => ofMachines.some((other) => haveOneStem(one, other)))
-      .map((one) => [one]),
+    ...namedStacks(named.filter((one) => !ofMachines.includes(one))),
+    ...ofMachines.map((one) => [one]),
     ...folders.flatMap((folder) =>
       stacksInFolder(found.filter(({ at }) => folderOf(at.file) === folder)),
     ),

@@ -21,7 +21,10 @@ export function claimsOf(service: Tree): readonly string[] {
 
 export function withConflicts(workloads: readonly DeployedWorkload[]): readonly DeployedWorkload[] {
   const claimed = workloads.flatMap((workload) =>
-    [...(workload.claims ?? []), ...hostPortsOf(workload)].map((claim) => ({ claim, ...workload })),
+    [...(workload.claims ?? []), ...hostPortsOf(workload)].map((claim) => ({
+      claim,
+      scope: workload.scope,
+    })),
   );
   const conflicts = new Map<string, ReadonlySet<string>>();
   for (const same of Map.groupBy(claimed, ({ claim }) => claim).values()) {

@@ -4,7 +4,7 @@ import { isDown, type NodeLine } from './NodeLine.ts';
 import { isOlder, type NodeList } from './NodeList.ts';
 import { slotOwners, type SlotOwners } from './slotOwners.ts';
 
-/** What one list says. `node` is absent if the list has no owner for the slots, or lacks the node. */
+/** A node list's entry for the slots or the node being compared. `node` is undefined if the list has no such entry. */
 export interface ListStatement {
   readonly list: NodeList;
   readonly node: NodeLine | undefined;
