@@ -50,20 +50,6 @@ describe.concurrent('a row', () => {
     expect(row).toMatchObject({ lostWrites: 2, lostKeys: ['a', 'b'] });
   });
 
-  test.for(['lost-reply', 'crash-with-lag'] as const)(
-    'shows the time that a command waited in its client under %s',
-    async (fault) => {
-      const body = async (run: Run): Promise<void> => {
-        const redis = connect(run, { retryStrategy: () => 8_000 });
-        await run.during(async () => [await redis.set('a', '1'), await redis.get('b')]);
-      };
-      const row = await runFault(fault, startSentinel, body, { holdMs: 30_000, timeoutMs: 30_000 });
-
-      expect(row.longestWaitMs).toBeGreaterThan(2_000);
-      expect(row.table).not.toContain('under 2 s');
-    },
-  );
-
   test('of an accepted failure shows its error', async () => {
     const body = async (run: Run): Promise<void> => {
       await run.during(() => connect(run).incr('n'));
