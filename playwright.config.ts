@@ -22,8 +22,8 @@ export default defineConfig({
     { name: 'e2e', testIgnore: ['*.{smoke,slow}.test.*', 'package.test.ts'] },
     { name: 'e2e-slow', testMatch: '*.slow.test.*' },
   ],
-  // The additional worker uses the CPU while the others wait for a run to play.
-  workers: availableParallelism() + 1,
+  // A page keeps drawing while its test waits, so more workers than cores make a suite slower.
+  workers: availableParallelism(),
   // The timeouts only end a test that hangs. On two busy cores, a test takes up to six times as long as alone.
   timeout: 480_000,
   expect: { timeout: 180_000 },
