@@ -78,9 +78,9 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
         'test/support/seedProperties.ts',
       ],
       pool: 'forks',
-      // Tests wait only for virtual time. This timeout allows for busy machines.
-      testTimeout: 180_000,
-      hookTimeout: 180_000,
+      // Tests wait only for virtual time. Beside the conformance tests, they may get a tenth of a core.
+      testTimeout: 540_000,
+      hookTimeout: 540_000,
     },
   };
 }

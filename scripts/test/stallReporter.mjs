@@ -4,10 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 
-/**
- * A run counts as stalled after this long, which is several times the longest timeout of a single
- * test.
- */
+/** A run counts as stalled after this long, which exceeds the timeout of a single test. */
 const STALL_MS = 600_000;
 
 /** @typedef {{ moduleId: string }} TestFile */

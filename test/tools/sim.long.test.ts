@@ -9,4 +9,4 @@ test('`npm run sim` prints no warning, although it imports the stores of the pag
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, env });
 
   expect([status, String(stderr)]).toEqual([0, '']);
-}, 120_000);
+});

@@ -85,7 +85,7 @@ test('a long or busy run keeps a bounded window', () => {
   bench.run(11 * 60_000);
   keep(bench);
   expect(history.snapshot(bench.world.world).branch.inputs).toHaveLength(0);
-}, 30_000);
+});
 
 test('a new page receives the latest user inputs and their replies', () => {
   const bench = new LiveBench({}, { hasHistory: true });
