@@ -20,10 +20,14 @@ async function linkOf(lesson: Lesson): Promise<string> {
 }
 
 async function skipToEnd(page: Page): Promise<void> {
+  const bar = ui.lessonBarOf(page);
   await expect(async () => {
-    if ((await ui.lessonBarOf(page).getAttribute('data-state')) === 'moving')
-      await page.keyboard.press('PageDown');
-    await expect(ui.lessonBarOf(page)).toHaveAttribute('data-state', 'end', { timeout: 300 });
+    // The page checks and presses in one task, because a press after the end would leave the lesson.
+    await bar.evaluate(({ dataset }) => {
+      if (dataset['state'] === 'moving')
+        dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+    });
+    await expect(bar).toHaveAttribute('data-state', 'end', { timeout: 300 });
   }).toPass();
 }
 
