@@ -1,6 +1,6 @@
 /**
- * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full`, `--slow`
- * and `--gate` select the other suites. With `--no-skips`, a skipped test fails.
+ * `npm test` runs the quick suite and ends with the line `N passed, N failed`. `--full`, `--slow`,
+ * `--gate` and `--costly` select the other suites. With `--no-skips`, a skipped test fails.
  *
  * Other arguments select tests from all suites: stages (`unit`, `e2e`, `conformance`), files,
  * folders or parts of their names. `-t` selects one test by name. `--full` with only stages runs those
@@ -13,7 +13,7 @@ import { bundlePackage } from './build/bundleNode.mjs';
 import { bundleEngine } from './test/bundleEngine.mjs';
 import { tallyFreshSeeds } from './test/freshSeeds.mjs';
 import { brokenStage, NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './test/tally.mjs';
-import { listTestFiles, planOf, SUITES } from './test/testPlan.mjs';
+import { listTestFiles, planOf, SUITES, TITLES } from './test/testPlan.mjs';
 
 const REDIS_VERSION = '7.0.15';
 
@@ -57,6 +57,7 @@ async function runStage(stage) {
     projects,
     files: stages.get(stage) ?? [],
     name,
+    titles: isSelection ? undefined : TITLES[suite],
     label: isSelection ? 'selected' : suite,
     hasLowPriority:
       stage === 'unit' && hasStage('conformance') && (isSelection || suite !== 'quick'),
@@ -72,11 +73,10 @@ const seed =
     ? (process.env['SLOTSCOPE_SEED'] ??= String(randomInt(1e9)))
     : null;
 const seedNote = `SLOTSCOPE_SEED=${seed} repeats this run's samples and random seeds.`;
-if (seed !== null) {
-  console.log(seedNote);
-  // As in the gate, all tests share one build with a URL and a course.
+if (seed !== null) console.log(seedNote);
+// As in the gate, all tests share one build with a URL and a course.
+if (seed !== null || (!isSelection && suite === 'costly'))
   process.loadEnvFile(new URL('../test/published/site.env', import.meta.url));
-}
 if (!isSelection && suite === 'quick') process.env['SLOTSCOPE_PLAYGROUND_ONLY'] = '1';
 // Tests that run at the same time would otherwise each start these builds.
 else if (!isSelection && !(await Promise.all([ensurePageIsBuilt(), bundlePackage()]))[0])

@@ -48,3 +48,16 @@ jobs:
         with:
           init-shell: none
       - run: bash .ci/run --no-skips
+
+  # These tests would take the gate past its time limit, so they have a machine of their own.
+  costly:
+    runs-on: ubuntu-latest
+    container: node:26-bookworm
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - run: rm -f course/*.json course/title.txt
+        shell: bash
+      - run: bash .ci/install
+      - run: npm ci
+      - run: npm test -- --costly --no-skips

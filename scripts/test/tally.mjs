@@ -19,6 +19,7 @@ const PLAYWRIGHT = 'node_modules/@playwright/test/cli.js';
  * @property {readonly string[]} projects
  * @property {readonly string[]} files empty for all files of the projects
  * @property {string | undefined} [name] the one test to run
+ * @property {RegExp | undefined} [titles] matches the titles of the tests to run
  * @property {string} label the suite or `selected`, which begins the report's file name
  * @property {boolean} [hasLowPriority]
  */
@@ -49,7 +50,9 @@ export function brokenStage(stage, error, tally = NO_TESTS) {
  * @param {Choice} choice
  * @returns {Promise<Tally>}
  */
-export async function tallyVitest(stage, { projects, files, name, label, hasLowPriority = false }) {
+export async function tallyVitest(stage, choice) {
+  const { projects, files, name, label, hasLowPriority = false } = choice;
+  const titles = name === undefined ? choice.titles : new RegExp(`^${literally(name)}$`);
   const report = emptyReport(`${label}-${stage}.json`);
   const errors = emptyReport(`${label}-${stage}-errors.json`);
   const args = [
@@ -61,7 +64,7 @@ export async function tallyVitest(stage, { projects, files, name, label, hasLowP
     '--reporter=./scripts/test/stallReporter.mjs',
     '--reporter=./scripts/test/failureReporter.mjs',
     `--outputFile.json=${report}`,
-    ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
+    ...(titles ? ['-t', titles.source] : []),
     ...files,
   ];
   // An exclusion in the caller's environment must not shorten a suite.
@@ -78,8 +81,7 @@ export async function tallyVitest(stage, { projects, files, name, label, hasLowP
   return checkStage(stage, code, {
     passed: result?.numPassedTests ?? 0,
     failures: [...failedUnits(results), ...unhandled],
-    // Vitest also reports the tests that `-t` did not select as skipped.
-    skipped: name === undefined ? skippedUnits(results) : [],
+    skipped: skippedUnits(results, titles),
   });
 }
 
@@ -114,12 +116,14 @@ export function failedUnits(files) {
 
 /**
  * @param {readonly FileResult[]} files
+ * @param {RegExp} [titles] Vitest also reports the tests that this pattern did not select as skipped
  * @returns {TestId[]}
  */
-export function skippedUnits(files) {
+export function skippedUnits(files, titles = /(?:)/) {
   return files.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status !== 'passed' && status !== 'failed')
+      .filter(({ fullName }) => titles.test(fullName))
       .map(({ fullName }) => ({ file: relative(ROOT, name), name: fullName })),
   );
 }
@@ -130,7 +134,8 @@ export function skippedUnits(files) {
  * @param {Choice} choice
  * @returns {Promise<Tally>}
  */
-export async function tallyPlaywright({ projects, files, name, label }) {
+export async function tallyPlaywright({ projects, files, name, titles, label }) {
+  const pattern = name === undefined ? titles?.source : ` ${literally(name)}$`;
   const report = emptyReport(`${label}-e2e.json`);
   const args = [
     'test',
@@ -139,7 +144,7 @@ export async function tallyPlaywright({ projects, files, name, label }) {
     '--reporter=list,json',
     // Tracing doubles a test's time, so only selected files are traced.
     ...(files.length > 0 ? ['--trace=retain-on-failure'] : []),
-    ...(name === undefined ? [] : ['-g', ` ${literally(name)}$`]),
+    ...(pattern === undefined ? [] : ['-g', pattern]),
     ...files.map((file) => `/${literally(file)}$`),
   ];
   const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: report };

@@ -10,7 +10,7 @@ import { ROOT } from '../../bin/run.mjs';
  * the tests. Whole stages of the full suite are not a selection, so they get its seed and its builds.
  *
  * @typedef {'unit' | 'conformance' | 'e2e'} Stage
- * @typedef {'quick' | 'gate' | 'slow' | 'full'} Suite
+ * @typedef {'quick' | 'gate' | 'costly' | 'slow' | 'full'} Suite
  * @typedef {{ stages: ReadonlyMap<Stage, readonly string[]>, name: string | undefined, suite: Suite,
  *   isSelection: boolean, allowsSkips: boolean }} Plan
  */
@@ -25,16 +25,26 @@ export const STAGES = ['unit', 'e2e', 'conformance'];
 export const SUITES = {
   quick: ['unit', 'e2e-smoke'],
   gate: ['unit-long', 'e2e-package', 'e2e', 'conformance', 'conformance-steady'],
+  costly: ['unit-long', 'e2e'],
   slow: ['unit-long', 'unit-slow', 'e2e-package', 'e2e', 'e2e-slow', 'conformance*'],
   full: ['unit*', 'e2e*', 'conformance*'],
 };
+/**
+ * The gate and the costly suite divide the tests of their files by title.
+ *
+ * @type {Readonly<Partial<Record<Suite, RegExp>>>}
+ */
+export const TITLES = { gate: /^(?![^]*@costly)/, costly: /@costly/ };
 /** Maximum number of files that are listed in the error for an ambiguous name. */
 const CANDIDATES_SHOWN = 8;
+/** The flags that choose a suite, in order of precedence. */
+const SUITE_FLAGS = /** @type {const} */ (['gate', 'costly', 'slow', 'full']);
 const OPTIONS = /** @type {const} */ ({
   test: { kind: 'text', short: 't' },
   full: { kind: 'flag' },
   slow: { kind: 'flag' },
   gate: { kind: 'flag' },
+  costly: { kind: 'flag' },
   'no-skips': { kind: 'flag' },
 });
 
@@ -46,8 +56,7 @@ const OPTIONS = /** @type {const} */ ({
  */
 export function planOf(args, files) {
   const { options, positionals: asked } = parseCommandLine(args, OPTIONS, Infinity);
-  const { test, gate, slow, full } = options;
-  const name = test?.toString();
+  const name = options['test']?.toString();
   if (name !== undefined && asked.length === 0)
     throw new Error('-t also needs the file of the test');
   /** @type {Map<Stage, readonly string[]>} */
@@ -64,7 +73,7 @@ export function planOf(args, files) {
         if (before?.length !== 0) stages.set(stage, [...new Set([...(before ?? []), file])]);
       }
   }
-  const suite = gate ? 'gate' : slow ? 'slow' : full ? 'full' : 'quick';
+  const suite = SUITE_FLAGS.find((flag) => options[flag]) ?? 'quick';
   const isPartOfFull =
     suite === 'full' && asked.every((word) => STAGES.some((one) => one === word));
   const isSelection = stages.size > 0 && !isPartOfFull;

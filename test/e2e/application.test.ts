@@ -21,7 +21,7 @@ test('after a kill has broken the sale, the page lists its requests', async ({ p
   );
 });
 
-test('a link reopens a violation, which leaves an outage visible, marks its line and fits', async ({
+test('a link reopens a violation, which leaves an outage visible, marks its line and fits @costly', async ({
   page,
 }) => {
   await ui.openPage(page, saleLink(17, ['8 kill A', '16 kill A/1', '16 kill A/2']));
@@ -40,7 +40,7 @@ test('a link reopens a violation, which leaves an outage visible, marks its line
   expect(await textFaultsOf(page)).toEqual([]);
 });
 
-test('the editor explains why an action cannot be repeated in another topology', async ({
+test('the editor explains why an action cannot be repeated in another topology @costly', async ({
   page,
 }) => {
   await ui.openPage(page, saleLink(2, ['1 A/2> REPLICAOF 10.0.0.2 6379']));
@@ -62,7 +62,7 @@ const ENDLESS = [
   ['const = 1;', /An error stopped the program. Line 2/],
 ] as const;
 
-test('the editor loads on demand, keeps its keys, and the output stays text', async ({
+test('the editor loads on demand, keeps its keys, and the output stays text @costly', async ({
   page,
   context,
 }) => {
@@ -95,7 +95,7 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   expect(new Set(fetched).size).toBe(5);
 });
 
-test('a limit or an error ends a faulty program', async ({ page }) => {
+test('a limit or an error ends a faulty program @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.openEditor(page);
   for (const [line, error] of ENDLESS) {
@@ -106,7 +106,7 @@ test('a limit or an error ends a faulty program', async ({ page }) => {
   await expect(ui.headlineOf(page)).toContainText(t('application.stopped'));
 });
 
-test('a program that hangs is stopped, and keeps its text', async ({ page }) => {
+test('a program that hangs is stopped, and keeps its text @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.openEditor(page);
   await ui.withFastWatchdog(page, async () => {
@@ -120,7 +120,7 @@ test('a program that hangs is stopped, and keeps its text', async ({ page }) => 
   await expect(ui.editorOf(page)).toContainText('//x');
 });
 
-test("without 'wasm-unsafe-eval', only applications fail", async ({
+test("without 'wasm-unsafe-eval', only applications fail @costly", async ({
   page,
   context,
   complaints,
@@ -138,7 +138,9 @@ test("without 'wasm-unsafe-eval', only applications fail", async ({
   complaints.splice(0, Infinity, ...complaints.filter((text) => !text.includes('WebAssembly')));
 });
 
-test('the headline says that a program without a violation has passed', async ({ page }) => {
+test('the headline says that a program without a violation has passed @costly', async ({
+  page,
+}) => {
   await ui.openPage(page, saleLink(6, []));
   await expect(ui.headlineOf(page)).toContainText(t('application.unbrokenSoFar'));
   await expect(ui.headlineBarOf(page)).toContainText(like('application.unbroken_other'));

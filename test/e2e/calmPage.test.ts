@@ -70,7 +70,7 @@ test('the first screen keeps its budget of controls, and an election adds at mos
 });
 
 for (const width of sampleOf([1366, 1100, 920], 1))
-  test(`a partition moves no control at ${width} px, and Heal stays during the split brain`, async ({
+  test(`a partition moves no control at ${width} px, and Heal stays during the split brain @costly`, async ({
     page,
   }) => {
     const heal = ui.healButton(ui.faultsOf(page));
@@ -101,7 +101,7 @@ test('a phone shows the modes and Learn, and Heal appears beside Faults', async 
   expect(await ui.viewsButton(page).boundingBox()).toEqual(views);
 });
 
-test('the search opens what the first screen has only in menus', async ({ page }) => {
+test('the search opens what the first screen has only in menus @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.command(page, t('help.paletteShow', { name: 'Nodes' }));
   await expect(ui.nodeListOf(page)).toBeVisible();
@@ -109,13 +109,13 @@ test('the search opens what the first screen has only in menus', async ({ page }
   await expect(page.getByTestId('legend')).toBeVisible();
 });
 
-test('the top bar’s last menu also opens the settings', async ({ page }) => {
+test('the top bar’s last menu also opens the settings @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.chooseMore(page, t('settings.tab'));
   await expect(page.getByRole('region', { name: t('settings.tab') })).toBeVisible();
 });
 
-test('redis-cli opens on a running node after its own was killed', async ({ page }) => {
+test('redis-cli opens on a running node after its own was killed @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 12);
   await expect(ui.headlineOf(page)).toContainText('A/1 replaced A');
 
@@ -124,7 +124,7 @@ test('redis-cli opens on a running node after its own was killed', async ({ page
   await expect(ui.endpointField(page).locator('option:checked')).toContainText('A/1');
 });
 
-test('tabs that do not apply are hidden, and a stored one gives way to the Overview', async ({
+test('tabs that do not apply are hidden, and a stored one gives way to the Overview @costly', async ({
   page,
 }) => {
   const tabs = page.getByRole('tablist', { name: t('app.centre') }).getByRole('tab');
@@ -138,7 +138,7 @@ test('tabs that do not apply are hidden, and a stored one gives way to the Overv
   await expect(tabs).toHaveText(['Overview', 'Lag']);
 });
 
-test('rare faults are in a submenu, which works by keyboard and fits on a phone', async ({
+test('rare faults are in a submenu, which works by keyboard and fits on a phone @costly', async ({
   page,
 }) => {
   const submenu = ui.menuItemOf(page, t('faults.rare'));

@@ -36,7 +36,7 @@ function recordGoals(page: Page) {
   });
 }
 
-test('a class stops the cluster with a clicker, and sees the consequence before the verdict', async ({
+test('a class stops the cluster with a clicker, and sees the consequence before the verdict @costly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -70,7 +70,7 @@ test('a class stops the cluster with a clicker, and sees the consequence before 
   expect(smallTextIn(await measurePage(page), 18)).toEqual([]);
 });
 
-test('Fix it has a wide terminal that completes, and keeps it through a failed test', async ({
+test('Fix it has a wide terminal that completes, and keeps it through a failed test @costly', async ({
   page,
 }) => {
   await ui.openPage(page, 'master-stays-down');
@@ -128,7 +128,7 @@ test.describe('embedded on a phone, with reduced motion', () => {
     reducedMotion: 'reduce',
   });
 
-  test('a missed goal names the shard, and a tap completes a command', async ({ page }) => {
+  test('a missed goal names the shard, and a tap completes a command @costly', async ({ page }) => {
     await page.goto('./?embed#one-shard-fails');
     await expect(ui.nodeOf(page, 'B')).toBeVisible();
     await expectReadable(page);

@@ -45,7 +45,7 @@ test('containers have cards, stop from them, and follow a rewind and a link', as
   await expect(first).toContainText('7000');
 });
 
-test('the picture and the headline have a container that exited at its start, until it is removed', async ({
+test('the picture and the headline have a container that exited at its start, until it is removed @costly', async ({
   page,
 }) => {
   const terminal = await ui.openLab(page);

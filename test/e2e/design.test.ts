@@ -34,7 +34,9 @@ async function expectLegible(page: Page): Promise<void> {
   if (before !== null) await page.setViewportSize(before);
 }
 
-test('nodes move between sites, and a failed test plays its worst run', async ({ page }) => {
+test('nodes move between sites, and a failed test plays its worst run @costly', async ({
+  page,
+}) => {
   await page.goto('./#survive-a-site');
   const task = ui.challengeOf(page);
   await expect(siteOf(page, 1)).toContainText(t('cards.masters', { have: 3, all: 3 }));

@@ -133,7 +133,7 @@ test("Node and Chromium reach the same states, and open each other's links", asy
 test.describe(() => {
   test.use({ timezoneId: 'Asia/Kathmandu', locale: 'fr-CH' });
 
-  test('the link of an application has the same result as in Node', async ({ page }) => {
+  test('the link of an application has the same result as in Node @costly', async ({ page }) => {
     const started = page.waitForEvent('worker');
     await page.goto('./#one-server');
     const links = stressedApplicationLinks();

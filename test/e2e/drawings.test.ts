@@ -14,7 +14,9 @@ test('a replica whose pin has left the backlog gets a snapshot', async ({ page }
   await expect(page.getByTestId('backlog-replica')).toContainText(t('backlog.sync_full'));
 });
 
-test('the Slots tab draws a typed request that follows ASK to the target', async ({ page }) => {
+test('the Slots tab draws a typed request that follows ASK to the target @costly', async ({
+  page,
+}) => {
   const lines = [
     ...HALF_MIGRATED_SLOT,
     '4.3 B> GET {user:1}:name',

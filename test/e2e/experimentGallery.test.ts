@@ -50,7 +50,7 @@ test('the gallery opens a finished day of random failures, also after a reload',
   });
 });
 
-test('five actions plot gossip against the cluster size, and a metric sets up its workload', async ({
+test('five actions plot gossip against the cluster size, and a metric sets up its workload @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);

@@ -6,7 +6,7 @@ import * as ui from './ui.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, openDocks: [], reducedMotion: 'reduce' });
 
-test('a failover is exported with its piles, its hatching and the typed command', async ({
+test('a failover is exported with its piles, its hatching and the typed command @costly', async ({
   page,
 }) => {
   await ui.openPaused(page, 'three', 9.6, [

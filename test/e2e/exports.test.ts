@@ -22,7 +22,7 @@ async function chooseRange(page: Page, from: string, to: string): Promise<void> 
   await page.getByRole('textbox', { name: t('export.fromUs') }).fill(from);
 }
 
-test('slides have a page for each step and each answer, and leave the learner’s progress alone', async ({
+test('slides have a page for each step and each answer, and leave the learner’s progress alone @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -50,7 +50,7 @@ test('slides have a page for each step and each answer, and leave the learner’
   await expect(page.getByRole('group', { name: 'Which node takes over?' })).toBeVisible();
 });
 
-test('a video has the chosen length, can be cancelled, and does not move the run', async ({
+test('a video has the chosen length, can be cancelled, and does not move the run @costly', async ({
   page,
 }) => {
   await ui.openAfterKill(page, 'A', 12);
@@ -83,7 +83,7 @@ test('a video has the chosen length, can be cancelled, and does not move the run
   expect(await ui.clockOf(page)).toBe(12);
 });
 
-test('without WebCodecs, as on a plain HTTP address, the page offers a GIF, which can be square', async ({
+test('without WebCodecs, as on a plain HTTP address, the page offers a GIF, which can be square @costly', async ({
   page,
 }) => {
   await page.addInitScript(() => {

@@ -19,7 +19,7 @@ test('a master that its context menu kills is replaced, and the command palette 
   await expect(ui.nodeOf(page, 'B')).toContainText('replica of B/1, up');
 });
 
-test('the shortcut of a button does what the button says, with or without a selection', async ({
+test('the shortcut of a button does what the button says, with or without a selection @costly', async ({
   page,
 }) => {
   await ui.openPage(page);

@@ -115,7 +115,7 @@ for (const [name, url] of [
   ['worker', /\/engine\.worker-/],
   ['engine', ENGINE],
 ] as const)
-  test(`the page can start again if the ${name} could not be loaded`, async ({ page }) => {
+  test(`the page can start again if the ${name} could not be loaded @costly`, async ({ page }) => {
     await page.route(url, (route) => route.abort());
     await page.goto('./');
     await expect(page.getByText(t('app.lostTitle'))).toBeVisible();
@@ -128,7 +128,7 @@ for (const [name, url] of [
     await ui.kill(page, 'A');
   });
 
-test('the simulation plays before the engine has loaded, and the engine then applies pending inputs', async ({
+test('the simulation plays before the engine has loaded, and the engine then applies pending inputs @costly', async ({
   page,
 }) => {
   const releaseEngine = await holdBack(page, ENGINE);
@@ -142,7 +142,7 @@ test('the simulation plays before the engine has loaded, and the engine then app
   expect(await ui.clockOf(page)).toBeGreaterThanOrEqual(stoodAtS);
 });
 
-test('a shortcut and a command that are typed before the page has loaded are not lost', async ({
+test('a shortcut and a command that are typed before the page has loaded are not lost @costly', async ({
   page,
 }) => {
   const releasePage = await holdBack(page, /\/index-[^/]+\.js$/);
@@ -162,7 +162,9 @@ test('a shortcut and a command that are typed before the page has loaded are not
   await expect(ui.nodesOf(page).filter({ hasText: 'killed' })).toHaveCount(0);
 });
 
-test('a search that is typed while the command palette loads is not lost', async ({ page }) => {
+test('a search that is typed while the command palette loads is not lost @costly', async ({
+  page,
+}) => {
   const release = await holdBack(page, /\/Palette-[^/]+\.js$/);
   await ui.openPage(page);
 
@@ -173,7 +175,10 @@ test('a search that is typed while the command palette loads is not lost', async
   await expect(ui.searchField(page)).toHaveValue('share');
 });
 
-test('dialogs and panels are there before the user opens them', async ({ page, context }) => {
+test('dialogs and panels are there before the user opens them @costly', async ({
+  page,
+  context,
+}) => {
   const files = ['HelpDialog', 'Slots'].map((name) =>
     page.waitForEvent('requestfinished', (request) => request.url().includes(`/${name}-`)),
   );
@@ -187,7 +192,7 @@ test('dialogs and panels are there before the user opens them', async ({ page, c
   await expect(ui.dialogOf(page)).toBeVisible();
 });
 
-test('the page works without a part that cannot be loaded, says so and tries again', async ({
+test('the page works without a part that cannot be loaded, says so and tries again @costly', async ({
   page,
 }) => {
   await page.route('**/HelpDialog-*.js', (route) => route.abort());

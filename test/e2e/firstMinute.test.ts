@@ -21,7 +21,7 @@ test('by keyboard, four presses lose a write and read (nil)', async ({ page }) =
   await expect(ui.nodeOf(page, 'B')).toContainText('killed');
 });
 
-test('typing in the command box triggers no shortcut, and the box can be cleared', async ({
+test('typing in the command box triggers no shortcut, and the box can be cleared @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -36,14 +36,14 @@ test('typing in the command box triggers no shortcut, and the box can be cleared
   await expect(input).toHaveAttribute('placeholder', 'SET name Ada');
 });
 
-test('Partition offers a master without a selection', async ({ page }) => {
+test('Partition offers a master without a selection @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.chooseFault(page, 'Partition the network', /^Isolate A(?!,)/);
 
   await expect(ui.buttonOf(page, /Heal/).first()).toBeVisible();
 });
 
-test('after a failover, a phone offers the lesson and the replay', async ({ page }) => {
+test('after a failover, a phone offers the lesson and the replay @costly', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await ui.openAfterKill(page, 'A', 10);
   await expect(ui.loseWriteButton(page)).toBeInViewport();

@@ -51,7 +51,7 @@ test('a message is selected by keyboard, and followed to its reply', async ({ pa
 });
 
 for (const fault of ['delay', 'lose'] as const)
-  test(`the panel of a message can ${fault} it`, async ({ page }) => {
+  test(`the panel of a message can ${fault} it @costly`, async ({ page }) => {
     await openMesh(page, linkOf(PAUSE, '', 9.9));
     await ui.nextNewsButton(page).click();
     await ui.press(page, t(`messages.${fault}`));
@@ -62,7 +62,7 @@ for (const fault of ['delay', 'lose'] as const)
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap selects a message', async ({ page }) => {
+  test('a tap selects a message @costly', async ({ page }) => {
     await openMesh(page, linkOf(PAUSE, '', 10.4));
     await messagesOf(page, /^C to A\/1: A is FAIL$/).tap();
 
@@ -71,7 +71,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a node’s view selects it, and its link is cut and slowed in one direction', async ({
+test('a node’s view selects it, and its link is cut and slowed in one direction @costly', async ({
   page,
 }) => {
   await openMesh(page, linkOf([], '', 4));
@@ -98,7 +98,7 @@ test('a node’s view selects it, and its link is cut and slowed in one directio
   await expect(page.getByRole('toolbar', { name: link })).toHaveCount(0);
 });
 
-test('the Sentinels tab has the mesh above its steps', async ({ page }) => {
+test('the Sentinels tab has the mesh above its steps @costly', async ({ page }) => {
   await openMesh(page, linkOf(['8 kill A'], 'mode sentinel', 9), 'sentinels');
   await expect(page.getByRole('heading', { name: t('sentinels.question') })).toBeInViewport();
   await ui.nextNewsButton(page).click();
@@ -106,7 +106,7 @@ test('the Sentinels tab has the mesh above its steps', async ({ page }) => {
   await expect(page.getByTestId('message-news')).toContainText(/report from S\d that A is failing/);
 });
 
-test('an address and an embed of the earlier tab show the mesh', async ({ page }) => {
+test('an address and an embed of the earlier tab show the mesh @costly', async ({ page }) => {
   const link = linkOf([], '', 4);
   await openMesh(page, link, 'beliefs');
   await expect(page.getByRole('tab').nth(1)).toHaveText('Gossip');
@@ -116,7 +116,7 @@ test('an address and an embed of the earlier tab show the mesh', async ({ page }
   await expect(page.locator('[data-mesh-node]')).toHaveCount(6);
 });
 
-test('a clicker joins the nodes, and steps through their news in both directions', async ({
+test('a clicker joins the nodes, and steps through their news in both directions @costly', async ({
   page,
 }) => {
   const topology = { ...DEFAULT_SETUP.topology, start: 'strangers' } as const;
@@ -138,7 +138,7 @@ test('a clicker joins the nodes, and steps through their news in both directions
   await expect(news).toHaveText(first, { useInnerText: true });
 });
 
-test('many nodes have the curve, and more than 60 have a node’s messages instead of the mesh', async ({
+test('many nodes have the curve, and more than 60 have a node’s messages instead of the mesh @costly', async ({
   page,
 }) => {
   const curve = page.getByTestId('suspicion-curve');
@@ -154,7 +154,7 @@ test('many nodes have the curve, and more than 60 have a node’s messages inste
   await expect(page.getByTestId('message-news')).toContainText('read it at');
 });
 
-test('a site’s menu isolates it, and the label of the line heals the partition', async ({
+test('a site’s menu isolates it, and the label of the line heals the partition @costly', async ({
   page,
 }) => {
   await openMesh(page, linkOf([], 'masters 5; sites 2', 4));
@@ -175,7 +175,7 @@ test('a site’s menu isolates it, and the label of the line heals the partition
   await expect(page.getByRole('checkbox', { name: 'B', exact: true })).toBeChecked();
 });
 
-test('the panel goes on to the news after a kill from the menu, also after a rewind', async ({
+test('the panel goes on to the news after a kill from the menu, also after a rewind @costly', async ({
   page,
 }) => {
   await openMesh(page, linkOf([], '', 4));
@@ -196,7 +196,7 @@ test('the panel goes on to the news after a kill from the menu, also after a rew
   await expect(news).toHaveText(first, { useInnerText: true });
 });
 
-test('the panel of a link says when healing affects other links', async ({ page }) => {
+test('the panel of a link says when healing affects other links @costly', async ({ page }) => {
   await openMesh(page, linkOf(['4 isolate B'], '', 4.5));
   await page.locator('[data-mesh-node="B"]').getByRole('button').click();
   await ui.press(page, t('stage.link', { from: 'B', to: 'C' }));
@@ -205,13 +205,13 @@ test('the panel of a link says when healing affects other links', async ({ page 
   await expect(ui.buttonOf(page, t('fault.link_isolate'))).toBeDisabled();
 });
 
-test('the headline names the direction of a one-way cut', async ({ page }) => {
+test('the headline names the direction of a one-way cut @costly', async ({ page }) => {
   await openMesh(page, linkOf(['4 cut B from C one way'], '', 8));
 
   await expect(ui.headlineOf(page)).toContainText('The network drops traffic from B to C.');
 });
 
-test('a lost vote ends in a cross, and the panel does not deny that it can be lost', async ({
+test('a lost vote ends in a cross, and the panel does not deny that it can be lost @costly', async ({
   page,
 }) => {
   await openMesh(page, linkOf(PAUSE, '', 10.4));
@@ -224,7 +224,7 @@ test('a lost vote ends in a cross, and the panel does not deny that it can be lo
   await expect(ui.meshPanelOf(page)).not.toContainText(t('messages.noFaults'));
 });
 
-test('a healthy large cluster shows its heartbeats', async ({ page }) => {
+test('a healthy large cluster shows its heartbeats @costly', async ({ page }) => {
   const setup = expandSetup({
     ...DEFAULT_SETUP,
     topology: { ...DEFAULT_SETUP.topology, masters: 35 },
@@ -236,7 +236,9 @@ test('a healthy large cluster shows its heartbeats', async ({ page }) => {
   await expect(traffic).toContainText('Gossip about 7 nodes');
 });
 
-test('the reason for a Sentinel’s choice stays while a node is selected', async ({ page }) => {
+test('the reason for a Sentinel’s choice stays while a node is selected @costly', async ({
+  page,
+}) => {
   await openMesh(page, linkOf(['8 kill A'], 'mode sentinel', 16), 'sentinels');
   await ui.command(page, 'Select S1');
 

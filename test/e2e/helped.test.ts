@@ -26,7 +26,7 @@ async function lostIn(row: Locator): Promise<number> {
   return Number(await row.getByRole('cell').first().innerText());
 }
 
-test('one click leads from a loss in a Sentinel partition to a setting that limits it, and its price', async ({
+test('one click leads from a loss in a Sentinel partition to a setting that limits it, and its price @costly', async ({
   page,
 }) => {
   await ui.openPaused(page, 'watched', 30, PARTITION);
@@ -64,7 +64,7 @@ test('one click leads from a loss in a Sentinel partition to a setting that limi
   });
 });
 
-test('the replay of a lost write ends at the list, which follows a second fault', async ({
+test('the replay of a lost write ends at the list, which follows a second fault @costly', async ({
   page,
 }) => {
   await ui.openPaused(page, 'watched', 30, PARTITION);

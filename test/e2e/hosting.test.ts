@@ -22,7 +22,7 @@ test('a lesson accepts a typed command in the documented sandbox', async ({ page
   expect(complaints.splice(0)).toEqual([expect.stringContaining('can escape its sandboxing')]);
 });
 
-test('the focus returns from the inspector to the node list', async ({ page }) => {
+test('the focus returns from the inspector to the node list @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.rowOf(page, 'B').click();
   await ui.backControlOf(page).click();
@@ -31,7 +31,7 @@ test('the focus returns from the inspector to the node list', async ({ page }) =
 });
 
 base(
-  'the page explains that it needs a web server, only if its files do not load',
+  'the page explains that it needs a web server, only if its files do not load @costly',
   async ({ page }) => {
     const explanation = page.getByText('Slotscope needs a web server');
     await page.goto(pathToFileURL(join(DIST, 'index.html')).href);
@@ -44,7 +44,7 @@ base(
   },
 );
 
-test('the command palette opens the guide and the manual under a subpath', async ({
+test('the command palette opens the guide and the manual under a subpath @costly', async ({
   page,
   context,
 }) => {

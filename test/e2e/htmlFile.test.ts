@@ -45,7 +45,7 @@ const test = base.extend<{ reader: Page }>({
   },
 });
 
-test('a lesson plays to its end, keeps its texts, and names what the file lacks', async ({
+test('a lesson plays to its end, keeps its texts, and names what the file lacks @costly', async ({
   page,
   reader,
 }) => {
@@ -79,7 +79,7 @@ test('a lesson plays to its end, keeps its texts, and names what the file lacks'
   expect((await reader.context().storageState()).origins).toEqual([]);
 });
 
-test('a kill gives the same state as in the page, also in a sandboxed frame', async ({
+test('a kill gives the same state as in the page, also in a sandboxed frame @costly', async ({
   page,
   reader,
 }) => {
@@ -110,7 +110,7 @@ test('a kill gives the same state as in the page, also in a sandboxed frame', as
   await expect(ui.clockLabelOf(reader.frameLocator('iframe'))).toContainText('00:04.0');
 });
 
-test('a Chinese run with an application and the shell, which is too long for a link, is below 5 MB', async ({
+test('a Chinese run with an application and the shell, which is too long for a link, is below 5 MB @costly', async ({
   page,
   reader,
 }) => {
@@ -133,7 +133,10 @@ test('a Chinese run with an application and the shell, which is too long for a l
   expect((await ask(reader, 'run.attach', null)).summary.application).toBeDefined();
 });
 
-test('a tab that opened before the site was built can save a file', async ({ page, reader }) => {
+test('a tab that opened before the site was built can save a file @costly', async ({
+  page,
+  reader,
+}) => {
   const html = readFileSync(join(DIST, 'index.html'), 'utf8');
   const body = html.replace(/<body.*?>/, '<body>').replace(/<link[^>]*id="opening".*?>/, '');
   await page.route('./', (route) => route.fulfill({ body, contentType: 'text/html' }), {

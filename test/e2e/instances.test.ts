@@ -35,7 +35,7 @@ test.describe(() => {
     await expect(ui.bandsOf(page).last()).toContainText(/no clients.*: A$/);
   });
 
-  test('a proposed partition shows the clients’ sides, and Escape or Enter ends it', async ({
+  test('a proposed partition shows the clients’ sides, and Escape or Enter ends it @costly', async ({
     page,
   }) => {
     await ui.openPage(page, applicationLink(runOf([], 'sites 3; client-sites 1 2 3').setup, 5, []));
@@ -64,7 +64,9 @@ test.describe(() => {
 test.describe(() => {
   test.use({ openDocks: ['console'] });
 
-  test('the console explains a command, and the picture follows its key', async ({ page }) => {
+  test('the console explains a command, and the picture follows its key @costly', async ({
+    page,
+  }) => {
     await ui.openCluster(page);
     await ui.type(page, 'help set');
     await expect(page.getByRole('log').getByText(/^.?SET key value/)).toBeVisible();

@@ -6,7 +6,7 @@ import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
-test('the assignment form survives a reload', async ({ page }) => {
+test('the assignment form survives a reload @costly', async ({ page }) => {
   await ui.openPage(page, 'learn/lecturers');
   await ui.press(page, t('homework.make'));
   const title = page.getByRole('textbox', { name: t('homework.titleField') });

@@ -57,7 +57,10 @@ test('two tabs share their homework, and keep both attempts', async ({ page, con
   await expect(result).toHaveValue(/SLOTSCOPE/);
 });
 
-test('two editors show the same text, and a conflict keeps both', async ({ page, context }) => {
+test('two editors show the same text, and a conflict keeps both @costly', async ({
+  page,
+  context,
+}) => {
   const other = await context.newPage();
   for (const tab of [other, page]) {
     await ui.openCluster(tab);
@@ -81,7 +84,9 @@ test('two editors show the same text, and a conflict keeps both', async ({ page,
   await expect(ui.editorOf(other)).toHaveText('// too long to be stored!');
 });
 
-test('with full storage, homework is saved as a file that opens again', async ({ page }) => {
+test('with full storage, homework is saved as a file that opens again @costly', async ({
+  page,
+}) => {
   await enterName(page);
   const free = await fillStorage(page);
   await startChallenge(page);
@@ -97,7 +102,9 @@ test('with full storage, homework is saved as a file that opens again', async ({
   await expect(ui.handInOf(page)).toContainText(SOLVED);
 });
 
-test('a reload keeps a step of Follow one write that has only just appeared', async ({ page }) => {
+test('a reload keeps a step of Follow one write that has only just appeared @costly', async ({
+  page,
+}) => {
   // A page that is being unloaded may get no time to save, and a slow one has no pause for a timer.
   await page.addInitScript(`for (const type of ['pagehide', 'visibilitychange'])
     addEventListener(type, (event) => event.stopImmediatePropagation(), true);`);

@@ -25,7 +25,7 @@ test('a lab gives the reason and then the line, and keeps its ticks across a rel
   await expect(ui.terminalOf(page)).toContainText('redis-server --port 6380');
 });
 
-test('the Compose lab starts its project with the offered line, and explains the mistake', async ({
+test('the Compose lab starts its project with the offered line, and explains the mistake @costly', async ({
   page,
 }) => {
   await page.goto('./#compose-lab');

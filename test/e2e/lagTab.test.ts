@@ -29,7 +29,7 @@ test('a laptop shows the backlog and the lag of three shards without scrolling',
   await expect(page.getByTestId('lag-chart')).toContainText([/KiB/, /KiB/, /KiB/]);
 });
 
-test('the rows keep their places after faults, and share one scale', async ({ page }) => {
+test('the rows keep their places after faults, and share one scale @costly', async ({ page }) => {
   await page.goto(`./#${linkOf(['8 cut B from B/1', '11 kill A'])}`);
   const rows = page.getByTestId('lag-row');
 

@@ -27,7 +27,9 @@ async function makeLesson(page: Page): Promise<void> {
   await whenIdle(page);
 }
 
-test('a step is edited in place, previewed, and shown again after a reload', async ({ page }) => {
+test('a step is edited in place, previewed, and shown again after a reload @costly', async ({
+  page,
+}) => {
   await makeLesson(page);
   await selectStep(page, 2);
   await expect(ui.nodeOf(page, 'A')).toContainText('killed');
@@ -53,7 +55,7 @@ test('a step is edited in place, previewed, and shown again after a reload', asy
   await expect(captionOf(page)).toHaveAccessibleName('Caption of step 3');
 });
 
-test('the author asks a question, continues the run and repeats it with a change', async ({
+test('the author asks a question, continues the run and repeats it with a change @costly', async ({
   page,
 }) => {
   await makeLesson(page);
@@ -105,7 +107,9 @@ test('an own question survives Esc and a reload, and needs a marked answer', asy
   await expect(ui.editorStepsOf(page).nth(1)).toContainText('question, answered in step 3');
 });
 
-test('the editor shows the title and the steps that another tab has changed', async ({ page }) => {
+test('the editor shows the title and the steps that another tab has changed @costly', async ({
+  page,
+}) => {
   await makeLesson(page);
   const count = await ui.editorStepsOf(page).count();
   const other = await page.context().newPage();
@@ -120,7 +124,7 @@ test('the editor shows the title and the steps that another tab has changed', as
   await expect(ui.editorStepsOf(page)).toHaveCount(count - 1);
 });
 
-test('a partition with clients on both sides has its caption, and a repeat opens at it', async ({
+test('a partition with clients on both sides has its caption, and a repeat opens at it @costly', async ({
   page,
 }) => {
   const { setup } = runOf([]);
@@ -143,7 +147,9 @@ test('a partition with clients on both sides has its caption, and a repeat opens
   await expect.poll(() => ui.clockOf(page)).toBe(4);
 });
 
-test('a write that is typed at a step gets its reply, and can become a step', async ({ page }) => {
+test('a write that is typed at a step gets its reply, and can become a step @costly', async ({
+  page,
+}) => {
   await ui.openCluster(page);
   await ui.command(page, 'Make a lesson');
   await whenIdle(page);
@@ -154,7 +160,7 @@ test('a write that is typed at a step gets its reply, and can become a step', as
   await expect(editorOf(page)).not.toContainText('Branch 2');
 });
 
-test('Learn lists each draft, and deletes one with Undo', async ({ page }) => {
+test('Learn lists each draft, and deletes one with Undo @costly', async ({ page }) => {
   await makeLesson(page);
   await page.getByRole('textbox', { name: 'Title of the lesson' }).fill('First');
   await ui.press(page, 'Close');
@@ -170,7 +176,7 @@ test('Learn lists each draft, and deletes one with Undo', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'First' })).toBeVisible();
 });
 
-test('a copy of a built-in lesson opens at the step that was shown', async ({ page }) => {
+test('a copy of a built-in lesson opens at the step that was shown @costly', async ({ page }) => {
   await ui.openPage(page, 'takeover/3');
   await expect(ui.stepTextOf(page)).toBeVisible();
   await ui.moreButton(page).click();

@@ -31,7 +31,7 @@ async function skipToEnd(page: Page): Promise<void> {
   }).toPass();
 }
 
-test('a link plays its lesson as its author’s text, and a show of hands is drawn beside the result', async ({
+test('a link plays its lesson as its author’s text, and a show of hands is drawn beside the result @costly', async ({
   page,
 }) => {
   const link = await linkOf(recordedLesson(CAPTION));
@@ -63,7 +63,7 @@ test('a link plays its lesson as its author’s text, and a show of hands is dra
   await expect(hands).toHaveText(['B7', 'Its replica21']);
 });
 
-test('the QR code of a link with 2,000 characters can be read from a screenshot', async ({
+test('the QR code of a link with 2,000 characters can be read from a screenshot @costly', async ({
   page,
 }) => {
   let seed = 1;
@@ -113,7 +113,7 @@ test('a damaged link names its cause, and a lesson with a password stays out of 
   await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
 });
 
-test('an embedded lesson starts with a click anywhere, or with a key', async ({ page }) => {
+test('an embedded lesson starts with a click anywhere, or with a key @costly', async ({ page }) => {
   const play = ui.buttonOf(page, t('topbar.play'));
   await page.goto(`./?embed#${await linkOf(recordedLesson())}`);
   await expect(ui.stepTextOf(page)).toHaveText('A is killed.');
@@ -127,7 +127,7 @@ test('an embedded lesson starts with a click anywhere, or with a key', async ({ 
   await expect(play).toBeHidden();
 });
 
-test('an assignment carries a lesson to a student, and the class table judges the result', async ({
+test('an assignment carries a lesson to a student, and the class table judges the result @costly', async ({
   page,
   browser,
 }) => {
@@ -162,7 +162,9 @@ test('an assignment carries a lesson to a student, and the class table judges th
   await expect(ui.buttonOf(row, like('marks.solved'))).toBeVisible();
 });
 
-test('the query chooses the language, and an early action keeps the question', async ({ page }) => {
+test('the query chooses the language, and an early action keeps the question @costly', async ({
+  page,
+}) => {
   await page.goto('./?lang=zh#moving');
   await expect(ui.stepTextOf(page)).toContainText('主节点');
   await page.goto('./#moving');
@@ -175,7 +177,7 @@ test('the query chooses the language, and an early action keeps the question', a
   await expect(ui.lessonBarOf(page)).toHaveAttribute('data-state', 'moving');
 });
 
-test('the bare address of Learn opens the questions', async ({ page }) => {
+test('the bare address of Learn opens the questions @costly', async ({ page }) => {
   await page.goto('./#learn');
 
   await expect(page).toHaveURL(/#learn\/questions$/);

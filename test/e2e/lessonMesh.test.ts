@@ -7,7 +7,9 @@ import * as ui from './ui.ts';
 const labelsIn = (picture: Locator, type: string): Locator =>
   picture.locator(`[data-message="${type}"][data-tone]`);
 
-test('a clicker steps from a failure report to the FAIL broadcast, and back', async ({ page }) => {
+test('a clicker steps from a failure report to the FAIL broadcast, and back @costly', async ({
+  page,
+}) => {
   await page.goto('./#takeover/3');
   const bar = ui.lessonBarOf(page);
   const mesh = ui.meshOf(page);
@@ -32,7 +34,9 @@ test('a lesson file with the older part `ring` shows the mesh', async ({ page })
   await expect(ui.meshOf(page).getByText('C/1', { exact: true })).toBeVisible();
 });
 
-test('with reduced motion, a figure waits at the hello that a server relays', async ({ page }) => {
+test('with reduced motion, a figure waits at the hello that a server relays @costly', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./guide/sentinel.html');
   const figure = page.locator('#sentinel-discovery');

@@ -10,7 +10,7 @@ import * as ui from './ui.ts';
 
 const HOUR_US = 3_600_000_000;
 
-test('a lesson’s link shows its progress through an idle hour, in a new and in a loaded page', async ({
+test('a lesson’s link shows its progress through an idle hour, in a new and in a loaded page @costly', async ({
   page,
 }) => {
   const inputs = RUN.inputs.map(({ input }) => ({ atUs: HOUR_US, input }));

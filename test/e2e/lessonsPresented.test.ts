@@ -22,7 +22,10 @@ async function present(page: Page, address: string): Promise<void> {
   await page.keyboard.press('z');
 }
 
-test('a QR code links to each step if others can open the page', async ({ page, baseURL }) => {
+test('a QR code links to each step if others can open the page @costly', async ({
+  page,
+  baseURL,
+}) => {
   const site = new URL(baseURL ?? '');
   site.hostname = 'class.test';
   await present(page, `${site.href}#takeover`);
@@ -39,7 +42,7 @@ test('a QR code links to each step if others can open the page', async ({ page, 
   expect(invitation?.x).toBeGreaterThanOrEqual((mesh?.x ?? 0) + (mesh?.width ?? Infinity));
 });
 
-test('where phones cannot open the page, the presenter can ask why', async ({ page }) => {
+test('where phones cannot open the page, the presenter can ask why @costly', async ({ page }) => {
   await present(page, './#takeover');
   const notice = page.getByText(t('lesson.qrOnlyHere'));
   const why = page.getByRole('button', { name: t('lesson.qrMissing') });
@@ -80,7 +83,7 @@ test('a show of hands runs while the question is displayed', async ({ page }) =>
   await expect(answers).toBeHidden();
 });
 
-test('a lesson shows that it is simulating until the worker answers', async ({ page }) => {
+test('a lesson shows that it is simulating until the worker answers @costly', async ({ page }) => {
   await present(page, './#takeover');
   await page.keyboard.press('1');
   const bar = ui.lessonBarOf(page);

@@ -53,7 +53,7 @@ async function expectRest(page: Page, workMax: number): Promise<void> {
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 }
 
-test('a steady run causes little work, almost none behind a dialog or in a hidden tab, and none when paused', async ({
+test('a steady run causes little work, almost none behind a dialog or in a hidden tab, and none when paused @costly', async ({
   page,
 }) => {
   await page.addInitScript(startCounting);
@@ -107,7 +107,7 @@ test('a steady run causes little work, almost none behind a dialog or in a hidde
   await ui.waitForClock(page, (await ui.clockOf(page)) + 0.5);
 });
 
-test('slow messages move without the main thread, and stand on the canvas when paused', async ({
+test('slow messages move without the main thread, and stand on the canvas when paused @costly', async ({
   page,
 }) => {
   const input = { type: 'link.slow', from: [0], to: [3], addedUs: 100_000 } as const;

@@ -42,7 +42,9 @@ test('three actions overload the cluster, and each change is one input and one U
   await expect(ui.cardOf(page, 'A')).not.toContainText('CPU');
 });
 
-test('evicted keys are counted beside lost writes, and axe finds nothing', async ({ page }) => {
+test('evicted keys are counted beside lost writes, and axe finds nothing @costly', async ({
+  page,
+}) => {
   const [state] = loadStates()
     .filter(({ name }) => name === 'evicting')
     .map(simulate);

@@ -8,7 +8,9 @@ test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
 
 const OFFER = t('runs.plotOffer_longestOutageS', { factor: t('runs.factor_clusterNodeTimeout') });
 
-test('five actions lead from the first screen to a plot with two factors', async ({ page }) => {
+test('five actions lead from the first screen to a plot with two factors @costly', async ({
+  page,
+}) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await ui.openRunning(page);

@@ -97,7 +97,7 @@ test('the page, its search, applications and the HTML file work after one visit,
   }
 });
 
-test('the old build works during a deployment, and a new link opens right after it', async ({
+test('the old build works during a deployment, and a new link opens right after it @costly', async ({
   page,
   site: { folder, url },
 }) => {
@@ -119,7 +119,7 @@ test('the old build works during a deployment, and a new link opens right after 
 test.describe('without a service worker, as over plain HTTP', () => {
   test.use({ serviceWorkers: 'block' });
 
-  test('an outdated tab offers a reload for a missing part, and opens a new link', async ({
+  test('an outdated tab offers a reload for a missing part, and opens a new link @costly', async ({
     page,
     site,
   }) => {

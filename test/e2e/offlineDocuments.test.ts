@@ -54,7 +54,7 @@ async function pictureWidth(page: Page, address: string): Promise<number> {
   });
 }
 
-test('after a visit to the manual, the whole site opens offline, and a later visit completes the download', async ({
+test('after a visit to the manual, the whole site opens offline, and a later visit completes the download @costly', async ({
   page,
   host,
 }) => {
@@ -85,7 +85,7 @@ test('after a visit to the manual, the whole site opens offline, and a later vis
   expect(await visit(page, host)).toEqual(['manual/tabs.html', 'manual/tabs']);
 });
 
-test('an update downloads only the changes, and the old documents stay until it is complete', async ({
+test('an update downloads only the changes, and the old documents stay until it is complete @costly', async ({
   context,
   host,
 }) => {

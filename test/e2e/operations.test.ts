@@ -34,7 +34,7 @@ test('a shared operation shows its progress, its commands and the next one, and 
   await expect(headline).toContainText(/Adding replica C\/2 took .* no errors/);
 });
 
-test('an operation that a fault has interrupted says where, and can be finished', async ({
+test('an operation that a fault has interrupted says where, and can be finished @costly', async ({
   page,
 }) => {
   await ui.openPage(page, linkAfter(['4 give slots 0-199 to B', '4.302 kill B'], 12));

@@ -24,7 +24,7 @@ test('a site’s name opens its menu, and the sites keep their order when it is 
   await expect(page.locator('[data-lane="1"]').last()).toHaveAttribute('data-state', 'rejecting');
 });
 
-test('the phases have the marks of suspicion, FAIL and the votes', async ({ page }) => {
+test('the phases have the marks of suspicion, FAIL and the votes @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 12);
   await ui.expandTimeline(page);
   const marks = ui.phasesOf(page).locator('[data-mark]');
@@ -33,7 +33,7 @@ test('the phases have the marks of suspicion, FAIL and the votes', async ({ page
     await expect(marks.and(page.locator(`[data-mark="${mark}"]`)).first()).toBeVisible();
 });
 
-test('on a phone, a tap on a node of the mesh shows its table', async ({ page }) => {
+test('on a phone, a tap on a node of the mesh shows its table @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 12);
   await ui.openTab(page, 'Gossip');
   await page.setViewportSize({ width: 390, height: 844 });

@@ -57,7 +57,7 @@ test.describe('on a phone', () => {
     ['gossip', 'three', 6],
     ['sentinels', 'masterGone', 10],
   ] as const)
-    test(`a failover is replayed in the ${tab} tab, from before its first suspicion`, async ({
+    test(`a failover is replayed in the ${tab} tab, from before its first suspicion @costly`, async ({
       page,
     }) => {
       await (tab === 'gossip'
@@ -75,7 +75,7 @@ test.describe('on a phone', () => {
     });
 });
 
-test('the legend has samples of the mesh', async ({ page }) => {
+test('the legend has samples of the mesh @costly', async ({ page }) => {
   await ui.openPaused(page, 'three', 4);
 
   await ui.openLegend(page);
@@ -87,7 +87,7 @@ test('the legend has samples of the mesh', async ({ page }) => {
   await expect(row.locator('[data-cross="cut"]')).toBeVisible();
 });
 
-test('a phase replays in the mesh, above its sequence diagram in a tall window', async ({
+test('a phase replays in the mesh, above its sequence diagram in a tall window @costly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1600, height: 1000 });

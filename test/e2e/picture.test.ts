@@ -30,7 +30,7 @@ async function middleOf(part: Locator): Promise<ui.Point> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-test('a card offers the actions that apply to its node', async ({ page }) => {
+test('a card offers the actions that apply to its node @costly', async ({ page }) => {
   await ui.openCluster(page);
   await expect(ui.cardsOf(page)).toHaveCount(6);
   await expect(await actionsOf(page, 'B')).toHaveText(['Kill', 'Pause', 'Isolate']);
@@ -73,7 +73,9 @@ test('dragging a card to the edge opens a gap, and dragging cards across it chan
   await expect(ui.bandsOf(page)).toHaveCount(0);
 });
 
-test('the keyboard moves nodes across the gap too, and keeps its place', async ({ page }) => {
+test('the keyboard moves nodes across the gap too, and keeps its place @costly', async ({
+  page,
+}) => {
   await ui.openPaused(page, 'watched', 12);
   await ui.nodeOf(page, 'A').focus();
 
@@ -104,7 +106,7 @@ async function watchGlides(page: Page): Promise<() => Promise<readonly string[]>
   return () => glides.evaluate((nodes) => [...nodes].toSorted());
 }
 
-test('the votes reach the replica, which gets the crown in its own place, and then the clients’ line', async ({
+test('the votes reach the replica, which gets the crown in its own place, and then the clients’ line @costly', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -143,7 +145,9 @@ function findFirstDot(path: SVGPathElement): number | undefined {
   });
 }
 
-test('requests and writes travel along their arrows while the run plays', async ({ page }) => {
+test('requests and writes travel along their arrows while the run plays @costly', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await ui.openCluster(page);
   await ui.play(page);
@@ -160,7 +164,7 @@ test('requests and writes travel along their arrows while the run plays', async 
   }
 });
 
-test('the replica of a plain master that is down can be promoted from the bar', async ({
+test('the replica of a plain master that is down can be promoted from the bar @costly', async ({
   page,
 }) => {
   await ui.openPage(
@@ -174,7 +178,7 @@ test('the replica of a plain master that is down can be promoted from the bar', 
   await expect(ui.cardOf(page, 'A')).toContainText('Was master');
 });
 
-test('a small card has Kill and a button that opens its menu', async ({ page }) => {
+test('a small card has Kill and a button that opens its menu @costly', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await ui.openCluster(page);
   await expect(await actionsOf(page, 'C/1')).toHaveText(['Kill']);
@@ -184,7 +188,9 @@ test('a small card has Kill and a button that opens its menu', async ({ page }) 
   await expect(ui.cardOf(page, 'C/1')).toContainText('killed');
 });
 
-test('in a short window the timeline collapses, and still has the phases', async ({ page }) => {
+test('in a short window the timeline collapses, and still has the phases @costly', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await ui.openPage(page, linkTo({ scenario: 'three', inputs: KILL_A }, 10));
   await expect(ui.phasesOf(page)).toBeInViewport();
@@ -197,7 +203,7 @@ test('in a short window the timeline collapses, and still has the phases', async
   await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
 });
 
-test('thirty nodes have thin lanes, with timers and a meter, and a selection enlarges its lane', async ({
+test('thirty nodes have thin lanes, with timers and a meter, and a selection enlarges its lane @costly', async ({
   page,
 }) => {
   const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
@@ -213,7 +219,7 @@ test('thirty nodes have thin lanes, with timers and a meter, and a selection enl
   await expect(ui.cardsOf(page).locator('[data-bars]')).toHaveCount(3);
 });
 
-test('a drawn line divides lanes or columns, and lets the user place the clients', async ({
+test('a drawn line divides lanes or columns, and lets the user place the clients @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -246,7 +252,9 @@ test('a drawn line divides lanes or columns, and lets the user place the clients
   await expect(ui.bandsOf(page)).toHaveText([/: A, B, C$/, /no clients.*: A\/1, B\/1, C\/1$/]);
 });
 
-test('an embedded run has the picture, with or without the panel `overview`', async ({ page }) => {
+test('an embedded run has the picture, with or without the panel `overview` @costly', async ({
+  page,
+}) => {
   for (const query of ['embed', 'embed&panels=overview']) {
     await page.goto(`./?${query}#${linkTo({ scenario: 'three' }, 4)}`);
 
@@ -260,7 +268,7 @@ test('an embedded run has the picture, with or without the panel `overview`', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a tap offers Kill, which moves no control, and another tap shows the delay’s slider', async ({
+  test('a tap offers Kill, which moves no control, and another tap shows the delay’s slider @costly', async ({
     page,
   }) => {
     await ui.openCluster(page);

@@ -36,7 +36,7 @@ test('a card’s menu gives a replica another master, promotes one and removes o
   await expect(ui.cardOf(page, 'S1')).toBeVisible();
 });
 
-test('slots move by dragging, from a dialog and by rebalancing', async ({ page }) => {
+test('slots move by dragging, from a dialog and by rebalancing @costly', async ({ page }) => {
   await ui.openCluster(page);
   const from = await endOfFirstRange(page);
   const to = await ui.centreOf(page, 'C');
@@ -63,7 +63,7 @@ test('slots move by dragging, from a dialog and by rebalancing', async ({ page }
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a finger drags slots onto a master, and a menu adds a replica', async ({
+  test('a finger drags slots onto a master, and a menu adds a replica @costly', async ({
     page,
     context,
   }) => {

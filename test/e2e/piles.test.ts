@@ -46,7 +46,7 @@ for (const scenario of sampleOf(['three', 'watched', 'plain'], 1))
     expect((await axeOf(page).analyze()).violations).toEqual([]);
   });
 
-test('one drag is one input, and a link restores both sliders', async ({ page }) => {
+test('one drag is one input, and a link restores both sliders @costly', async ({ page }) => {
   await ui.openCluster(page);
   const box = await slider(page, 'Replication delay').boundingBox();
   const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
@@ -69,7 +69,9 @@ test('one drag is one input, and a link restores both sliders', async ({ page })
   ]);
 });
 
-test('a square rewinds to its write, with the pointer and with the keyboard', async ({ page }) => {
+test('a square rewinds to its write, with the pointer and with the keyboard @costly', async ({
+  page,
+}) => {
   const input = { type: 'replication.delay', delayUs: 2_000_000 } as const;
   await ui.openPage(page, linkTo({ scenario: 'three', inputs: [{ atUs: 4_000_000, input }] }, 4.5));
   const pile = pileOf(page, 'A/1');
@@ -87,7 +89,7 @@ test('a square rewinds to its write, with the pointer and with the keyboard', as
   expect(await ui.clockOf(page)).toBeLessThan(4.2);
 });
 
-test('a typed write is followed to its shard, and reaches a slowed replica late', async ({
+test('a typed write is followed to its shard, and reaches a slowed replica late @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -104,7 +106,7 @@ test('a typed write is followed to its shard, and reaches a slowed replica late'
   await expect(pileOf(page, 'B/1')).toContainText('in sync');
 });
 
-test('a paused replica keeps its growing figure', async ({ page }) => {
+test('a paused replica keeps its growing figure @costly', async ({ page }) => {
   const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;
   await ui.openPage(page, linkTo({ scenario: 'three', inputs }, 10));
 

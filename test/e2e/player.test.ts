@@ -41,7 +41,7 @@ function placesOf(page: Page): Promise<unknown> {
   return Promise.all(parts.map((find) => find(page).boundingBox()));
 }
 
-test('an election adds at most five controls and 50 words, says CLUSTERDOWN once, and moves no control', async ({
+test('an election adds at most five controls and 50 words, says CLUSTERDOWN once, and moves no control @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -65,7 +65,7 @@ test('an election adds at most five controls and 50 words, says CLUSTERDOWN once
   expect(await placesOf(page)).toEqual(places);
 });
 
-test('the detection phase opens the timeout’s slider and its plot', async ({ page }) => {
+test('the detection phase opens the timeout’s slider and its plot @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 9);
   await expect(ui.timeoutButton(page)).toHaveText('timeout 2 s (default 15 s)');
   await ui.timeoutButton(page).click();
@@ -95,7 +95,9 @@ test('a freshly opened link has Next moment, and the ranges are in the details',
   await expect(ui.buttonOf(page, t('timeline.collapse'))).toBeFocused();
 });
 
-test('on a phone the player is one row, which scrubs and opens the timeline', async ({ page }) => {
+test('on a phone the player is one row, which scrubs and opens the timeline @costly', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await ui.openAfterKill(page, 'A', 9);
   await page.getByTestId('scrubber').click();

@@ -44,7 +44,7 @@ test('the editor completes, warns, has a reference of one page, and keeps its ra
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });
 
-test('Finish and check shows the step that lost a job, until the program changes', async ({
+test('Finish and check shows the step that lost a job, until the program changes @costly', async ({
   page,
 }) => {
   const { inputs } = runOf(['5 lose reply to BRPOP'], 'mode sentinel');
@@ -68,7 +68,9 @@ test('Finish and check shows the step that lost a job, until the program changes
   await expect(ui.headlineOf(page)).toContainText(t('program.changed'));
 });
 
-test('the headline reports a withdrawn violation and a background error', async ({ page }) => {
+test('the headline reports a withdrawn violation and a background error @costly', async ({
+  page,
+}) => {
   const source = `function request() { record('n', 1); }
     function check(history) { history.expect(history.records('n').length > 30, 'Too few'); }`;
   await ui.openPage(page, applicationLink(applicationSetup(source, 'mode sentinel'), 3));

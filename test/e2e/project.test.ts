@@ -73,7 +73,7 @@ test('a folder with too many files is refused, unless they are source code', asy
   );
 });
 
-test('outside a lab, an archive opens in Test despite its Makefile and its sources', async ({
+test('outside a lab, an archive opens in Test despite its Makefile and its sources @costly', async ({
   page,
 }, info) => {
   const sources = Array.from({ length: 1_200 }, (_, at) => [`shop/${at}.java`, 'a']);
@@ -95,7 +95,7 @@ test('outside a lab, an archive opens in Test despite its Makefile and its sourc
 test.describe('in a Russian browser', () => {
   test.use({ locale: 'ru-RU' });
 
-  test('the user chooses the encoding of names that are not UTF-8, or cancels', async ({
+  test('the user chooses the encoding of names that are not UTF-8, or cancels @costly', async ({
     page,
   }, info) => {
     const archive = info.outputPath('download.zip');
@@ -120,7 +120,9 @@ test.describe('in a Russian browser', () => {
   });
 });
 
-test('a key that is pressed in an empty lab does not lock the terminal', async ({ page }) => {
+test('a key that is pressed in an empty lab does not lock the terminal @costly', async ({
+  page,
+}) => {
   const terminal = await ui.openLab(page);
   await page.evaluate('document.activeElement.blur()');
   await page.keyboard.press('+');
@@ -131,7 +133,7 @@ test('a key that is pressed in an empty lab does not lock the terminal', async (
   await ui.expectOutput(terminal, /^hello\n/);
 });
 
-test('a pasted cluster that is too large for a table opens and plays', async ({ page }) => {
+test('a pasted cluster that is too large for a table opens and plays @costly', async ({ page }) => {
   await page.goto('./');
   await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(0);
   await ui.dropFile(page, writeClusterNodes(202));
@@ -144,7 +146,9 @@ test('a pasted cluster that is too large for a table opens and plays', async ({ 
   await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(6);
 });
 
-test("a hint's fix is confirmed, and the failed line can then run again", async ({ page }) => {
+test("a hint's fix is confirmed, and the failed line can then run again @costly", async ({
+  page,
+}) => {
   const terminal = await ui.openLab(page);
   const line = 'redis-cli debug sleep 0';
   await ui.enter(terminal, `redis-server --daemonize yes\n${line}`);
@@ -155,7 +159,7 @@ test("a hint's fix is confirmed, and the failed line can then run again", async 
   await ui.expectOutput(terminal, /\nOK\n$/);
 });
 
-test('a firewall rule offers a partition, and an unsupported program is named once', async ({
+test('a firewall rule offers a partition, and an unsupported program is named once @costly', async ({
   page,
 }) => {
   const terminal = await ui.openLab(page);

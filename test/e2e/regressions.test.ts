@@ -24,7 +24,7 @@ test('the console’s line is cleared before the engine answers, so the next com
   await expect(ui.replies(page)).toContainText('PONG');
 });
 
-test('choosing another start time removes the previous link at once', async ({ page }) => {
+test('choosing another start time removes the previous link at once @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 8);
   await ui.shareButton(page).click();
   const link = ui.shareLinkOf(page);
@@ -42,7 +42,7 @@ test('choosing another start time removes the previous link at once', async ({ p
   expect(await link.inputValue()).not.toBe(previous);
 });
 
-test("the event list shows a new run's latest events, wherever it was scrolled", async ({
+test("the event list shows a new run's latest events, wherever it was scrolled @costly", async ({
   page,
 }) => {
   await ui.openRunning(page);

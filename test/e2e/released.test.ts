@@ -16,12 +16,22 @@ import { createDatabase } from './savedRuns.ts';
 import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
-for (const run of KEPT_RUNS)
-  test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
-    expectLinkOpens(page, run));
+// In a single worker, this file would end long after the others.
+test.describe.configure({ mode: 'parallel' });
 
-for (const { name, text, read } of KEPT_FILES) {
-  test(`a file that a released page replayed is read the same way: ${name}`, async ({ page }) => {
+/** The gate opens one example of each kind in the page, and reads all of them in `test/released`. */
+const costlyAfterFirst = (at: number): string => (at === 0 ? '' : ' @costly');
+
+for (const runs of Map.groupBy(KEPT_RUNS, ({ name }) => name.split('/')[0]).values())
+  for (const [at, run] of runs.entries())
+    test(`a link of a released page opens completely: ${run.name}${costlyAfterFirst(at)}`, ({
+      page,
+    }) => expectLinkOpens(page, run));
+
+for (const [at, { name, text, read }] of KEPT_FILES.entries()) {
+  test(`a file that a released page replayed is read the same way: ${name}${costlyAfterFirst(at)}`, async ({
+    page,
+  }) => {
     await ui.openCluster(page);
     await ui.dropFile(page, text);
 
@@ -129,8 +139,8 @@ test('a version 2 lesson file plays as it did in release 21bfdf26', async ({ pag
   expect(shown).toBe(readKept('21bfdf26/lesson.shown.txt').trim());
 });
 
-for (const { release, database } of KEPT_BROWSERS) {
-  test(`runs that release ${release} saved in the browser are listed and open`, async ({
+for (const [at, { release, database }] of KEPT_BROWSERS.entries()) {
+  test(`runs that release ${release} saved in the browser are listed and open${costlyAfterFirst(at)}`, async ({
     page,
   }) => {
     await createDatabase(page, database);

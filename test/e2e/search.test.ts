@@ -7,7 +7,7 @@ import * as ui from './ui.ts';
 
 const searchButton = (page: Page) => ui.topBarOf(page).getByRole('button', { name: 'Search' });
 
-test('the first query loads the index, and Enter opens the best answer', async ({
+test('the first query loads the index, and Enter opens the best answer @costly', async ({
   page,
   context,
 }) => {

@@ -73,7 +73,7 @@ test('a typed password stays out of the history, and only this browser opens the
   await expect(ui.alertOf(tab)).toContainText(t('app.linkSavedElsewhere'));
 });
 
-test('an opened link with a password leaves the address bar, and Share gives it on request', async ({
+test('an opened link with a password leaves the address bar, and Share gives it on request @costly', async ({
   page,
 }) => {
   await ui.openPage(page, linkTo({ scenario: 'three', inputs: [SECRET, KILL] }, 5));
@@ -94,7 +94,9 @@ for (const [name, link] of [
   ['comparison', PAIR],
   ['question', `${writeQuestionLink(builtInQuestion('replicas', PROTECTED, []))}?draft`],
 ] as const)
-  test(`a ${name} with a password has a saved address, which a reload opens`, async ({ page }) => {
+  test(`a ${name} with a password has a saved address, which a reload opens @costly`, async ({
+    page,
+  }) => {
     await page.goto(`./#${link}`);
     await expectSaved(page);
     const shown = ui.dialogOf(page);
@@ -146,7 +148,7 @@ async function saveFromNotice(page: Page, kind: 'run' | 'runs'): Promise<string>
   return file;
 }
 
-test('with full storage, a notice saves a run with a password after each change', async ({
+test('with full storage, a notice saves a run with a password after each change @costly', async ({
   page,
 }) => {
   const terminal = await ui.openLab(page);
@@ -169,13 +171,15 @@ test('a run that was not stored can be saved after another run is opened', async
   expect(await saveFromNotice(page, 'run')).toContain('hunter2');
 });
 
-test('with blocked storage, a notice saves a question with a password', async ({ page }) => {
+test('with blocked storage, a notice saves a question with a password @costly', async ({
+  page,
+}) => {
   await blockStorage(page);
   await page.goto(`./#${writeQuestionLink(builtInQuestion('replicas', PROTECTED, []))}?draft`);
   expect(await saveFromNotice(page, 'runs')).toContain('hunter2');
 });
 
-test("a user's lesson with a password stays out of its history entry", async ({ page }) => {
+test("a user's lesson with a password stays out of its history entry @costly", async ({ page }) => {
   const documented =
     /```json\n([^`]+)/.exec(readFileSync('docs/reference/lesson-files.md', 'utf8'))?.[1] ?? '';
   const lesson = documented.replace('"config": {', '$& "masterauth": "hunter2",');

@@ -32,7 +32,7 @@ function addSentinel(): readonly WorldInput[] {
   return addSentinelInputs(new NodeDirectory(expandSetup(STANDALONE_SETUP)).nodes);
 }
 
-test('a setting that a restart discarded is set on all nodes, and the faults run again', async ({
+test('a setting that a restart discarded is set on all nodes, and the faults run again @costly', async ({
   page,
 }) => {
   await openAfter(
@@ -71,7 +71,7 @@ test('the Config tab offers to keep a change, and the search finds it', async ({
   await expect(panel.getByLabel('hz', { exact: true })).toHaveValue('20');
 });
 
-test('a directive that is read only at startup leads to a new run, which allows DEBUG', async ({
+test('a directive that is read only at startup leads to a new run, which allows DEBUG @costly', async ({
   page,
 }) => {
   await openAfter(page);
@@ -90,7 +90,7 @@ test('a directive that is read only at startup leads to a new run, which allows 
   await expect(ui.buttonOf(page, /^enable-debug-command: yes/)).toBeVisible();
 });
 
-test('an added Sentinel appears in the tabs, the settings and Test', async ({ page }) => {
+test('an added Sentinel appears in the tabs, the settings and Test @costly', async ({ page }) => {
   await openAfter(page, addSentinel());
   await expect(ui.tabOf(page, 'Sentinels')).toBeVisible();
   await expect((await ui.openSettings(page)).getByLabel('quorum', { exact: true })).toHaveValue(
@@ -101,7 +101,7 @@ test('an added Sentinel appears in the tabs, the settings and Test', async ({ pa
   await expect(page.getByRole('dialog', { name: 'Test' })).toContainText(/1 Sentinel/);
 });
 
-test('the Sentinels tab disappears with the last Sentinel', async ({ page }) => {
+test('the Sentinels tab disappears with the last Sentinel @costly', async ({ page }) => {
   await openAfter(page, addSentinel(), [startInput({ kind: 'remove', nodes: [3] })]);
   await expect((await ui.openSettings(page)).getByLabel('save', { exact: true })).toBeVisible();
   await expect(ui.tabOf(page, 'Sentinels')).toBeHidden();

@@ -81,7 +81,7 @@ test('a figure with a control fits an article at 360 px, and its title stays tex
   await (await opened).close();
 });
 
-test('the lag chart and the slot calculator are figures on their own', async ({ page }) => {
+test('the lag chart and the slot calculator are figures on their own @costly', async ({ page }) => {
   await openFigureForm(page);
   const preview = page.frameLocator(`[title="${FIGURE_WORDS.preview.en}"]`);
   await choose(page, 'picture', FIGURE_WORDS.slotCalculator.en);
@@ -95,7 +95,9 @@ test('the lag chart and the slot calculator are figures on their own', async ({ 
   await expect(preview.locator('[data-path="breaks"]').first()).toHaveAttribute('d', /^M/);
 });
 
-test('an answer gives the code of its figure, and a damaged figure says so', async ({ page }) => {
+test('an answer gives the code of its figure, and a damaged figure says so @costly', async ({
+  page,
+}) => {
   await page.goto('./guide/figure.html#f1.abc.def');
   await expect(ui.alertOf(page)).toHaveText(EMBED_WORDS.damaged.en);
 

@@ -25,7 +25,7 @@ test('a shared run opens with its simulated result, which is also its default ti
   await expect(page.getByLabel(t('share.name'))).toHaveValue(RESULT);
 });
 
-test('Share counts the characters of a link only once it has one', async ({ page }) => {
+test('Share counts the characters of a link only once it has one @costly', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 5);
   await ui.shareButton(page).click();
   await expect(ui.shareLinkOf(page)).toHaveValue(/#s\d\./);

@@ -86,7 +86,9 @@ test("a run's link, files, figure, embed code and picture", async ({ page }) => 
   await expect(page.getByText(PASSWORD).first()).toBeVisible();
 });
 
-test("a lesson's link, files, figure, embed code, slides and assignment", async ({ page }) => {
+test("a lesson's link, files, figure, embed code, slides and assignment @costly", async ({
+  page,
+}) => {
   const lesson = recordedLesson(`The password is ${PASSWORD}.`);
   await ui.shareLesson(
     page,

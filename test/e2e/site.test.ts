@@ -131,7 +131,7 @@ test('a figure works by keyboard, its numbers follow it, and the playground cont
   await expect(ui.lostPileOfA(page)).toHaveAttribute('data-count', '3');
 });
 
-test('figures share a worker, and move nothing when they load', async ({ page }) => {
+test('figures share a worker, and move nothing when they load @costly', async ({ page }) => {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/startFigure-*.js', (route) => released.then(() => route.continue()));
@@ -144,7 +144,7 @@ test('figures share a worker, and move nothing when they load', async ({ page })
   expect(page.workers()).toHaveLength(1);
 });
 
-test('an earlier address of a question opens its answer, which plays by itself and moves nothing', async ({
+test('an earlier address of a question opens its answer, which plays by itself and moves nothing @costly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
@@ -170,7 +170,9 @@ test('an earlier address of a question opens its answer, which plays by itself a
 test.describe('on a phone, in the dark', () => {
   test.use({ viewport: { width: 390, height: 844 }, colorScheme: 'dark' });
 
-  test('the widest pages fit the screen, and axe finds nothing in them', async ({ page }) => {
+  test('the widest pages fit the screen, and axe finds nothing in them @costly', async ({
+    page,
+  }) => {
     for (const address of ['guide/errors.html', 'guide/zh/errors.html', 'manual/bridge.html']) {
       await page.goto(`./${address}`);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
@@ -222,7 +224,7 @@ test('if the worker cannot start, a figure is a still picture that says so', asy
   expect(complaints.splice(0)).toEqual(['thrown: broken']);
 });
 
-test('the help shows the version and leads to the manual, whose search finds an error, whose run shows it', async ({
+test('the help shows the version and leads to the manual, whose search finds an error, whose run shows it @costly', async ({
   page,
   context,
 }) => {
@@ -250,7 +252,7 @@ test('the help shows the version and leads to the manual, whose search finds an 
   await expect(site.getByRole('button', { name: '分享' })).toBeVisible();
 });
 
-test('a question’s link opens its own view, and closes that of the previous link', async ({
+test('a question’s link opens its own view, and closes that of the previous link @costly', async ({
   page,
 }) => {
   const openRun = async (name: string): Promise<void> => {

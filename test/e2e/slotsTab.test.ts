@@ -37,7 +37,7 @@ test('a key leads to its owner, and a slot and a node list their keys', async ({
   await expect(node.getByRole('rowheader')).toHaveText(['{user:1}:cart']);
 });
 
-test('the keyboard and a finger select slots and zoom in', async ({ page, context }) => {
+test('the keyboard and a finger select slots and zoom in @costly', async ({ page, context }) => {
   await openSlots(page);
   const chart = ui.slotChartOf(page);
   const bar = chart.getByRole('slider');
@@ -56,7 +56,7 @@ test('the keyboard and a finger select slots and zoom in', async ({ page, contex
   await expect(chart).toContainText('10923–16383');
 });
 
-test('the Overview’s slot bar lists its keys, and marks the slot of a typed key', async ({
+test('the Overview’s slot bar lists its keys, and marks the slot of a typed key @costly', async ({
   page,
 }) => {
   const { setup, inputs } = runOf(['3 B> SET a{user:1} 1'], '');

@@ -5,10 +5,10 @@ import * as ui from './ui.ts';
 
 test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
 
-test('a transcript with three terminals passes', ({ page }) =>
+test('a transcript with three terminals passes @costly', ({ page }) =>
   ui.playTranscript(page, 'replica-in-three-terminals.json'));
 
-test('an edited file and the output follow Undo, a reload, a rewind and a link', async ({
+test('an edited file and the output follow Undo, a reload, a rewind and a link @costly', async ({
   page,
 }) => {
   const terminal = await ui.openLab(page);
@@ -62,7 +62,7 @@ test('Enter directly after Tab runs the completed line', async ({ page }) => {
   await expect(terminal.getByRole('textbox')).toHaveValue('');
 });
 
-test('the redis-cli prompt takes a copied session, and leads to the shell and back', async ({
+test('the redis-cli prompt takes a copied session, and leads to the shell and back @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -85,7 +85,9 @@ test('the redis-cli prompt takes a copied session, and leads to the shell and ba
   await ui.expectOutput(terminal, /\/home\/lab\n10.0.0.1:7000> PONG\n10.0.0.1:7000> $/);
 });
 
-test('MONITOR under traffic keeps the last lines, and stops at Ctrl-C', async ({ page }) => {
+test('MONITOR under traffic keeps the last lines, and stops at Ctrl-C @costly', async ({
+  page,
+}) => {
   await ui.openCluster(page);
   await page.keyboard.type('/MONITOR\n');
   const log = page.getByRole('log');

@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 import * as ui from './ui.ts';
 
-test('a dropped file is tested, and keeps its findings while a result is watched', async ({
+test('a dropped file is tested, and keeps its findings while a result is watched @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -80,7 +80,7 @@ test('a dropped folder is tested with the files that its Compose file mounts', a
   await expect(ui.testPageOf(page)).toContainText('project/conf/redis.conf, line 1');
 });
 
-test('a second pasted text joins the first, and the name stays readable on a phone', async ({
+test('a second pasted text joins the first, and the name stays readable on a phone @costly', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -103,7 +103,7 @@ test('a second pasted text joins the first, and the name stays readable on a pho
   await expect(menu).toContainText('pasted text, pasted text 2');
 });
 
-test('Test says that it is reading a paste', async ({ page }) => {
+test('Test says that it is reading a paste @costly', async ({ page }) => {
   await ui.openCluster(page);
   await ui.testButton(page).click();
   const sheet = ui.testPageOf(page);

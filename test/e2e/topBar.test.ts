@@ -16,7 +16,7 @@ test('the first screen leads to the manual and to Learn', async ({ page }) => {
   expect(box && box.y + box.height).toBe(768);
 });
 
-test('a topic has an address, and its exercises, demo and scenarios lead back to it', async ({
+test('a topic has an address, and its exercises, demo and scenarios lead back to it @costly', async ({
   page,
 }) => {
   const learn = ui.learnSheetOf(page);
@@ -55,7 +55,7 @@ test('a topic has an address, and its exercises, demo and scenarios lead back to
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
 });
 
-test('a mode keeps its run, whose actions can be undone and redone', async ({ page }) => {
+test('a mode keeps its run, whose actions can be undone and redone @costly', async ({ page }) => {
   const mode = (name: string) => ui.buttonOf(ui.topBarOf(page), name);
   await ui.openCluster(page);
   await ui.kill(page, 'A');
@@ -98,7 +98,9 @@ function reportSlowReplay(): void {
   };
 }
 
-test('the clock has one caption, and the note about the past comes first', async ({ page }) => {
+test('the clock has one caption, and the note about the past comes first @costly', async ({
+  page,
+}) => {
   const caption = (text: string) => page.getByText(text, { exact: true });
   await page.addInitScript(reportSlowReplay);
   await ui.openCluster(page);
@@ -109,7 +111,9 @@ test('the clock has one caption, and the note about the past comes first', async
   await expect(caption(t('topbar.lookingBack'))).toBeVisible();
 });
 
-test('the bar marks each place, and names the deployment only in Play', async ({ page }) => {
+test('the bar marks each place, and names the deployment only in Play @costly', async ({
+  page,
+}) => {
   const bar = ui.topBarOf(page);
   const current = bar.locator('[aria-current="page"]');
   await ui.openCluster(page);

@@ -30,7 +30,7 @@ test('the search opens the run that broke the rule, and claims nothing without r
   await expect(ui.headlineOf(page)).not.toContainText('was charged');
 });
 
-test('the search reports a resent command beside its verdict', async ({ page }) => {
+test('the search reports a resent command beside its verdict @costly', async ({ page }) => {
   const source = `async function request(redis, { number }) { record('n', await redis.incr('k' + number)); }
     function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'Counted twice', one); }`;
   await ui.openPage(

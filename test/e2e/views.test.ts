@@ -157,7 +157,7 @@ testViews(
 );
 
 testViews(
-  'a restart that can lose data asks first if the cluster is too large to test it',
+  'a restart that can lose data asks first if the cluster is too large to test it @costly',
   pausedRun('masters 101; rate 5', ['1 kill A/1', '2 kill A'], 8),
   [
     [
@@ -204,7 +204,7 @@ testViews(
 );
 
 testViews(
-  'a master that is newer than its replica gets advice',
+  'a master that is newer than its replica gets advice @costly',
   pausedRun(
     'mode replication; replicas 1; rate 5; appendonly yes',
     ['7 kill A', '8 restart A as redis-8.8'],
@@ -222,7 +222,7 @@ testViews(
   ],
 );
 
-testViews('a large cluster is searched by address', pausedRun('masters 31; rate 5', [], 1), [
+testViews('a large cluster is searched @costly', pausedRun('masters 31; rate 5', [], 1), [
   [
     'NodeSearch',
     async (page) => {
@@ -264,7 +264,7 @@ const PLOTTED = {
 };
 
 testViews(
-  'Many runs plots a factor, and lists its runs',
+  'Many runs plots a factor, and lists its runs @costly',
   (page) => ui.openPage(page, `ask.${Buffer.from(JSON.stringify(PLOTTED)).toString('base64url')}`),
   [
     ['RunsPage', (page) => ui.dialogOf(page), t('runs.phasesTitle')],
@@ -280,7 +280,7 @@ testViews(
 );
 
 testViews(
-  'a challenge warns before it reveals its diagnosis',
+  'a challenge warns before it reveals its diagnosis @costly',
   (page) => ui.openPage(page, 'master-stays-down'),
   [
     [
@@ -292,7 +292,7 @@ testViews(
 );
 
 testViews(
-  'a lab warns before it starts again',
+  'a lab warns before it starts again @costly',
   async (page) => {
     await page.goto('./#replication-lab');
     await expect(ui.terminalOf(page).getByRole('textbox')).toBeFocused();
@@ -347,7 +347,7 @@ testViews(
   ],
 );
 
-testViews('the lesson editor’s dialogs offer a question and a change', FAILOVER, [
+testViews('the lesson editor’s dialogs offer a question and a change @costly', FAILOVER, [
   [
     'QuestionDialog',
     async (page) => {

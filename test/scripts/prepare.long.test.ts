@@ -20,7 +20,7 @@ test('the prepare script succeeds without the development dependencies', () => {
   expect([status, String(stderr)]).toEqual([0, '']);
 });
 
-test('a clone builds nothing when it is installed, and the package when it is first imported', () => {
+test('a clone builds nothing when it is installed, and the package when it is first imported @costly', () => {
   const cwd = copyProject(
     'bin',
     'scripts',

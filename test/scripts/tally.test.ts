@@ -10,6 +10,7 @@ import {
   summarize,
   unhandledFailures,
 } from '../../scripts/test/tally.mjs';
+import { TITLES } from '../../scripts/test/testPlan.mjs';
 
 const file = (status: string, tests: Record<string, string>) => ({
   name: join(process.cwd(), 'test/a.test.ts'),
@@ -69,6 +70,15 @@ describe('the summary of a run', () => {
       lines: ['skipped: test/a.test.ts › b', 'skipped: test/a.test.ts › c', '1 passed, 0 failed'],
       isPassed: true,
     });
+  });
+
+  it('does not count a test of another suite as skipped', () => {
+    const files = [file('passed', { a: 'skipped', 'b @costly': 'skipped' })];
+    const namesIn = (titles?: RegExp) => skippedUnits(files, titles).map(({ name }) => name);
+
+    expect(namesIn(TITLES.gate)).toEqual(['a']);
+    expect(namesIn(TITLES.costly)).toEqual(['b @costly']);
+    expect(namesIn(TITLES.full)).toEqual(['a', 'b @costly']);
   });
 
   it('only names a skipped test of the server that has no package', () => {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listTestFiles, planOf, repeatCommand } from '../../scripts/test/testPlan.mjs';
+import { listTestFiles, planOf, repeatCommand, TITLES } from '../../scripts/test/testPlan.mjs';
 import { readText } from '../support/tidy/SourceFile.ts';
 
 const FILES = [
@@ -76,13 +76,19 @@ describe('npm test with arguments', () => {
 });
 
 describe('the suites', () => {
-  it('are chosen by flags', () => {
-    const plans = [[], ['--gate'], ['--full', '--no-skips'], ['--full', '--slow']].map((args) =>
-      planOf(args, FILES),
-    );
+  const isCostly = (file: string) => TITLES.costly?.test(readText(file));
 
-    expect(plans.map(({ suite }) => suite)).toEqual(['quick', 'gate', 'full', 'slow']);
-    expect(plans.map(({ allowsSkips }) => allowsSkips)).toEqual([true, true, false, true]);
+  it('are chosen by flags', () => {
+    const plans = [
+      [],
+      ['--gate'],
+      ['--costly'],
+      ['--full', '--no-skips'],
+      ['--full', '--slow'],
+    ].map((args) => planOf(args, FILES));
+
+    expect(plans.map(({ suite }) => suite)).toEqual(['quick', 'gate', 'costly', 'full', 'slow']);
+    expect(plans.map(({ allowsSkips }) => allowsSkips)).toEqual([true, true, true, false, true]);
   });
 
   it('can be split into stages, if the suite is the full one', () => {
@@ -95,11 +101,21 @@ describe('the suites', () => {
 
   it('keep the tests of the releases and of past bugs in the gate', () => {
     const promises = listTestFiles().filter(
-      (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
+      (file) =>
+        /released|Regressions|\/package\./.test(file) ||
+        /regression (seed|run)\b/.test(readText(file)),
     );
 
     expect(promises.length).toBeGreaterThan(10);
     expect(promises.filter((file) => file.includes('.slow.'))).toEqual([]);
+    // The gate's browser opens only the first link of each release.
+    expect(promises.filter(isCostly)).toEqual(['test/e2e/released.test.ts']);
+  });
+
+  it('have costly tests only in the files that the costly suite runs', () => {
+    const inSuite = /\.long\.test\.|^test\/(scripts\/|e2e\/\w+\.test\.)/;
+
+    expect(listTestFiles().filter((file) => isCostly(file) && !inSuite.test(file))).toEqual([]);
   });
 
   it('leave other browsers, the memory test and random searches to the nightly job', () => {

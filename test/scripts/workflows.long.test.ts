@@ -50,6 +50,10 @@ test('the gate runs with micromamba, and fails if the newer servers were not ins
   ]);
 });
 
+test('a pull request also runs the costly tests, which the gate leaves out', () => {
+  expect(stepsOf(workflow('test').jobs.costly).at(-1)).toBe('npm test -- --costly --no-skips');
+});
+
 test('the nightly job installs every program, and fails if a test is skipped', () => {
   const { on, jobs } = workflow('nightly');
 

@@ -190,7 +190,7 @@ describe('a branch made in the past', () => {
 });
 
 test.each(sampleOf([1, 2, 3, 4, 5, 6], 2))(
-  'going back, acting, and reopening by link lead to the same state, seed %i',
+  'going back, acting, and reopening by link lead to the same state, seed %i @costly',
   (seed) => {
     const { setup, inputs } = drawFaultedCluster(seed);
     const bench = open(setup, inputs);

@@ -11,20 +11,23 @@ import { addressOf } from '../../tools/incidents/Scene.ts';
 import { findHarm, playOut } from '../../tools/incidents/tryAdvice.ts';
 import { sampleOf } from '../support/sampleOf.ts';
 
-test.for(Object.keys(INCIDENT_KINDS))('no answer about %s is false or harmful', async (kind) => {
-  const { verdicts } = await judgeIncident(1, kind);
+test.for(Object.keys(INCIDENT_KINDS))(
+  'no answer about %s is false or harmful @costly',
+  async (kind) => {
+    const { verdicts } = await judgeIncident(1, kind);
 
-  expect(
-    verdicts.map(({ harm, falseStatements, failedSteps }) => [
-      harm,
-      ...falseStatements,
-      ...failedSteps,
-    ]),
-  ).toEqual(verdicts.map(() => [null]));
-});
+    expect(
+      verdicts.map(({ harm, falseStatements, failedSteps }) => [
+        harm,
+        ...falseStatements,
+        ...failedSteps,
+      ]),
+    ).toEqual(verdicts.map(() => [null]));
+  },
+);
 
 test.for(['stopped', 'isolated'])(
-  'a live check finds and repairs a node that is %s',
+  'a live check finds and repairs a node that is %s @costly',
   async (kind) => {
     const { verdicts } = await judgeIncident(26, kind);
 
@@ -64,7 +67,7 @@ test('a replica that its Sentinel has never reached is not called stopped', asyn
   expect(verdicts[0]).toMatchObject({ isSolved: true, falseStatements: [], failedSteps: [] });
 });
 
-test('the judge rejects a takeover beside a running master, and the claim that it has stopped', async () => {
+test('the judge rejects a takeover beside a running master, and the claim that it has stopped @costly', async () => {
   const incident = await drawIncident(20, 'minorityCutOff');
   await using _scene = incident.scene;
   const witness = must(incident.planted.nodes[0], 'a replica is cut off');

@@ -40,31 +40,34 @@ test('no checker fails, and the runs reach every mode, server, workload, checker
   expect(tally.listUnreached()).toEqual(['feature dozens', 'feature hundreds']);
 });
 
-test.each(PLANTED)('the headline names a planted cause, and stays steady: %s', (planted) => {
-  const random = randomSourceOf({ seed: 1 }, planted);
-  const mode = /Tag|Slots/.test(planted) ? 'cluster' : 'sentinel';
-  const shape: RunShape = {
-    mode,
-    server: pick(random, SERVER_NAMES),
-    workload: 'load',
-    features: new Set(),
-    timeoutMs: 2_000,
-  };
-  const load = drawLoad(random, drawSetup(random, shape), [planted]);
-  const run = new Recorder(random, shape, load.setup);
-  plantLoad(run, load);
+test.each(PLANTED)(
+  'the headline names a planted cause, and stays steady: %s @costly',
+  (planted) => {
+    const random = randomSourceOf({ seed: 1 }, planted);
+    const mode = /Tag|Slots/.test(planted) ? 'cluster' : 'sentinel';
+    const shape: RunShape = {
+      mode,
+      server: pick(random, SERVER_NAMES),
+      workload: 'load',
+      features: new Set(),
+      timeoutMs: 2_000,
+    };
+    const load = drawLoad(random, drawSetup(random, shape), [planted]);
+    const run = new Recorder(random, shape, load.setup);
+    plantLoad(run, load);
 
-  const { failures, claims } = checkRun({
-    checkers: ['load'],
-    setup: run.setup,
-    entries: run.entries,
-  });
+    const { failures, claims } = checkRun({
+      checkers: ['load'],
+      setup: run.setup,
+      entries: run.entries,
+    });
 
-  expect(failures.map(describeFailure)).toEqual([]);
-  expect([...claims.keys()]).toEqual(
-    expect.arrayContaining([`load.named.${planted}`, 'load.rates']),
-  );
-});
+    expect(failures.map(describeFailure)).toEqual([]);
+    expect([...claims.keys()]).toEqual(
+      expect.arrayContaining([`load.named.${planted}`, 'load.rates']),
+    );
+  },
+);
 
 test.each<[WriteStatus, WriteStatus]>([
   ['lost', 'safe'],
@@ -72,7 +75,7 @@ test.each<[WriteStatus, WriteStatus]>([
   ['atRisk', 'safe'],
   ['atRisk', 'lost'],
   ['safe', 'atRisk'],
-])('the loop notices if writes that are %s are reported as %s', (actual, reported) => {
+])('the loop notices if writes that are %s are reported as %s @costly', (actual, reported) => {
   const statusOf = Reflect.get(WriteClassifier.prototype, 'statusOf');
   const spy = vi.spyOn(WriteClassifier.prototype, 'statusOf');
   onTestFinished(() => spy.mockRestore());

@@ -15,6 +15,9 @@ for (const { name, situation, play, verdict } of [...STRAIGHT, ...ABORTED, ...PR
     expect(judge(await drill.finish(), situation)).toBe(verdict);
   });
 
-test.each(RUNBOOK_NAMES)('%s names the steps after which a crash loses writes', async (name) => {
-  expect(await findRiskySteps(name, begin)).toEqual(readRunbook(name).riskySteps);
-});
+test.each(RUNBOOK_NAMES)(
+  '%s names the steps after which a crash loses writes @costly',
+  async (name) => {
+    expect(await findRiskySteps(name, begin)).toEqual(readRunbook(name).riskySteps);
+  },
+);

@@ -8,7 +8,7 @@ import { LessonBench } from '../../support/LessonBench.ts';
 
 const ELECTION = 4;
 
-test('a step opened by link has the state that the earlier steps produce', async () => {
+test('a step opened by link has the state that the earlier steps produce @costly', async () => {
   const [walked, opened] = [new LessonBench(), new LessonBench()];
   await walked.solve(TAKEOVER);
   await opened.player.open(TAKEOVER, ELECTION, 42);
@@ -33,7 +33,7 @@ test('going back shows the world of that step, and keeps what came after as a br
   expect(player.state?.at).toBe(ELECTION);
 });
 
-test('a user who deviates from the script is notified and can return to it', async () => {
+test('a user who deviates from the script is notified and can return to it @costly', async () => {
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, 0, 42);
   await player.predict(0);
@@ -49,7 +49,7 @@ test('a user who deviates from the script is notified and can return to it', asy
   expect(player.state).toMatchObject({ at: ELECTION, phase: 'told' });
 });
 
-test('all attempts are listed with their outcomes', async () => {
+test('all attempts are listed with their outcomes @costly', async () => {
   const { player } = new LessonBench();
   const choice = 2;
   await player.open(NODE_TIMEOUT, choice, 42);
@@ -76,7 +76,7 @@ async function openCommand(): Promise<LessonBench> {
   return bench;
 }
 
-test('an action applies at the time of the question, even if the user let time run first', async () => {
+test('an action applies at the time of the question, even if the user let time run first @costly', async () => {
   const { player, bench } = await openCommand();
   const atUs = bench.host.session?.run.nowUs ?? 0;
   bench.get('transport.seek', { atUs: atUs + 20_000_000 });
@@ -87,7 +87,7 @@ test('an action applies at the time of the question, even if the user let time r
   expect(player.state?.tries.map(({ isSolved }) => isSolved)).toEqual([true]);
 });
 
-test("a typed command is evaluated under its own text, not a button's label", async () => {
+test("a typed command is evaluated under its own text, not a button's label @costly", async () => {
   const { player, bench } = await openCommand();
   const { state } = player;
   if (state === null) throw new Error('no lesson is open');

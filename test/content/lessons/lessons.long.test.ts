@@ -44,15 +44,15 @@ function revealOf(states: readonly LessonState[], at: number): LessonState | und
 
 describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s', (_, lesson) => {
   let states: readonly LessonState[] = [];
-  let stops: readonly Stop[] = [];
+  let bench: LessonBench;
+  let solution: readonly Stop[] = [];
   let idleFacts: RunFacts;
   beforeAll(async () => {
-    const bench = new LessonBench();
+    bench = new LessonBench();
     await bench.player.open(lesson, 0, 42);
     idleFacts = bench.factsAfterIdling();
-    const solution = await walkOn(bench, 0);
+    solution = await walkOn(bench, 0);
     states = [...bench.states];
-    stops = [...solution, ...(await walkOtherChoices(bench, lesson))];
   });
 
   test('can be solved, with every step in its turn', () => {
@@ -91,7 +91,13 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s
     expect(isTrue(lesson.idle!, idleFacts)).toBe(true);
   });
 
-  test('describes what is on screen after each choice', () => {
+  test('describes what is on screen while it is solved', () => {
+    expect(solution.flatMap(contradictions)).toEqual([]);
+  });
+
+  test('describes what is on screen after each choice @costly', async () => {
+    const stops = [...solution, ...(await walkOtherChoices(bench, lesson))];
+
     expect([...new Set(stops.flatMap(contradictions))]).toEqual([]);
     for (const stop of stops)
       expect([stop.place, ...claimsOf(stop, 'zh')]).toEqual([stop.place, ...claimsOf(stop, 'en')]);

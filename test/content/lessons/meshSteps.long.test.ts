@@ -111,7 +111,7 @@ describe.each(Object.entries(TAUGHT))('the lesson %s', (name, steps) => {
   });
 });
 
-test('`stopsAt` changes neither the ID of a lesson nor the facts of its steps', async () => {
+test('`stopsAt` changes neither the ID of a lesson nor the facts of its steps @costly', async () => {
   const lesson = lessonNamed('takeover');
   const plain = { ...lesson, steps: lesson.steps.map(({ stopsAt: _stop, ...step }) => step) };
   const factsOf = async (one: Lesson) => {

@@ -43,7 +43,7 @@ test('the run answers every kind of question after a write on the minority side'
   `);
 });
 
-test('a question whose answer is already visible is not offered', async () => {
+test('a question whose answer is already visible is not offered @costly', async () => {
   expect(await answersAt(PARTITION, 'promotion')).toMatchInlineSnapshot(`
     [
       "Which node takes over from D? A | [D/1] | No node at promotion",
@@ -55,7 +55,7 @@ test('a question whose answer is already visible is not offered', async () => {
   expect(await answersAt(PARTITION, 'loss')).toEqual([]);
 });
 
-test('the election reveals the successor, because it names the candidate', async () => {
+test('the election reveals the successor, because it names the candidate @costly', async () => {
   const story = storyOf(
     { ...QUICK_CLUSTER, replicas: 2 },
     ['4 A> -c SET name Ada', '5 kill B'],
@@ -73,7 +73,7 @@ test('the election reveals the successor, because it names the candidate', async
   `);
 });
 
-test('no node takes over without a majority of the Sentinels', async () => {
+test('no node takes over without a majority of the Sentinels @costly', async () => {
   const story = storyOf({ kind: 'watched' }, ['5 kill S1', '5 kill S2', '6 kill A'], 20);
 
   expect(await answersAt(story, 'fault')).toMatchInlineSnapshot(`

@@ -56,7 +56,7 @@ test('the step that says that A is down shows no suspicion yet, however it is re
   expectStepsMoment();
 });
 
-test('the step about MOVED shows the redirect, with a slot that D now owns', async () => {
+test('the step about MOVED shows the redirect, with a slot that D now owns @costly', async () => {
   const { model, summary } = await openStep(MOVING, 'got a MOVED redirect');
   const label = model.links.find(({ kind }) => kind === 'redirect')?.label;
   const slot = Number(/^MOVED: slot (\d+)$/.exec(label ? textOf(label) : '')?.[1]);
@@ -90,19 +90,22 @@ function layoutOnPhone(model: CardsModel, language: string) {
   return { fit, layout };
 }
 
-test.each(['en', 'zh-CN'])('on a phone, the MOVED redirect has a label in %s', async (language) => {
-  const { model } = await openStep(MOVING, 'got a MOVED redirect');
-  const { fit, layout } = layoutOnPhone(model, language);
+test.each(['en', 'zh-CN'])(
+  'on a phone, the MOVED redirect has a label in %s @costly',
+  async (language) => {
+    const { model } = await openStep(MOVING, 'got a MOVED redirect');
+    const { fit, layout } = layoutOnPhone(model, language);
 
-  const labels = placeLabels(
-    model.links,
-    layout,
-    new Router(layout, { sources: [], outlets: [], occupied: [] }),
-    fit,
-  );
+    const labels = placeLabels(
+      model.links,
+      layout,
+      new Router(layout, { sources: [], outlets: [], occupied: [] }),
+      fit,
+    );
 
-  expect(labels.find(({ link }) => link.kind === 'redirect')?.text).toMatch(/^MOVED\D+\d+$/);
-});
+    expect(labels.find(({ link }) => link.kind === 'redirect')?.text).toMatch(/^MOVED\D+\d+$/);
+  },
+);
 
 test.each([
   ['en', /^Priority 100 Offset \d/],

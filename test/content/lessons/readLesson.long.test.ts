@@ -71,7 +71,7 @@ test('claims may name nodes of a later world of the lesson, and authors may add 
   });
 });
 
-test('a claim can use every field that a run reports', async () => {
+test('a claim can use every field that a run reports @costly', async () => {
   for (const lesson of [TAKEOVER, WHO_DECIDES, PLAIN, RETURNER]) {
     const { bench, player } = new LessonBench();
     await player.open(lesson, lesson.steps.length - 1, 42);

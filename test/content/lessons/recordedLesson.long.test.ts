@@ -77,7 +77,7 @@ test.each([
   expect(steps.find(({ moment }) => moment?.kind === 'promotion')?.moment?.subject).toBe(node);
 });
 
-test('the outcome of a run is its loss, or a quiet time after a partition without a failover', async () => {
+test('the outcome of a run is its loss, or a quiet time after a partition without a failover @costly', async () => {
   const outcomeOf = async (timeout: string) => {
     const world = { ...TWO_SITES.world, config: { 'cluster-node-timeout': timeout } };
     const story = storyOf(world, TWO_SITES.script, 16);
@@ -92,7 +92,7 @@ test('the outcome of a run is its loss, or a quiet time after a partition withou
   expect(await outcomeOf('15000')).toEqual({ hasLoss: false, atRisk: 0 });
 });
 
-test('the proposal looks ahead to the end of a Sentinel failover', async () => {
+test('the proposal looks ahead to the end of a Sentinel failover @costly', async () => {
   const lesson = await proposeLesson(perform(storyOf({ kind: 'watched' }, ['5 kill A'], 5.5)).ask);
 
   expect(await captionsOf(lesson)).toMatchInlineSnapshot(`
@@ -181,7 +181,7 @@ test.each([
   ['the same setup', storyOf(QUICK_CLUSTER, ['3 kill A/1', '5 kill C'], 12), 2.5e6],
   ['another setup', storyOf({ ...QUICK_CLUSTER, replicas: 2 }, ['5 kill C'], 12), 4.5e6],
 ])(
-  'a step on a branch with %s repeats the story from where it differs',
+  'a step on a branch with %s repeats the story from where it differs @costly',
   async (_, other, fromUs) => {
     const lesson = lessonOf(
       [KILL, other],

@@ -44,7 +44,7 @@ test('a safe cluster has no findings, and each failure has its downtime', async 
   expect(reportText(report)).toMatch(/0 errors, 0 warnings\. Writes resume within \d\.\d\d s/);
 });
 
-test('a site that has a master and its replica is a single point of failure', async () => {
+test('a site that has a master and its replica is a single point of failure @costly', async () => {
   const sites = '10.0.0.0/24,10.0.1.0/24,10.0.2.3+10.0.2.6';
 
   const report = await runCheck([fileOf(SPREAD), fileOf(FAST)], { sites, server: 'valkey-9.1' });
@@ -61,7 +61,7 @@ test('a site that has a master and its replica is a single point of failure', as
   );
 });
 
-test('a failed master that still owns slots is an error, although its twin fails over', async () => {
+test('a failed master that still owns slots is an error, although its twin fails over @costly', async () => {
   const nodes = SPREAD.replace('17001 master', '17001 master,fail');
 
   const { findings } = await runCheck([fileOf(nodes), fileOf(FAST)], {});
@@ -72,7 +72,7 @@ test('a failed master that still owns slots is an error, although its twin fails
   });
 });
 
-test('above 200 nodes, a machine with a whole shard is found by counting', async () => {
+test('above 200 nodes, a machine with a whole shard is found by counting @costly', async () => {
   const nodes = clusterNodesText(101, (node) => `10.0.0.${node === 101 ? 1 : node + 1}`);
 
   const { findings, failures } = await runCheck([fileOf(nodes)], {});

@@ -43,7 +43,7 @@ describe('the command', () => {
     return spawnSync(process.execPath, args, { cwd: folderOf(files), encoding: 'utf8' });
   }
 
-  test('--ignore may be repeated, and accepted findings do not fail the check', () => {
+  test('--ignore may be repeated, and accepted findings do not fail the check @costly', () => {
     const ids = ['too-few-replicas/orders', 'too-few-replicas/carts'];
     const flags = ids.flatMap((id) => ['--ignore', id]);
 
@@ -53,7 +53,7 @@ describe('the command', () => {
     expect([status, findings, idsOf(accepted)]).toEqual([0, [], ids]);
   });
 
-  test('a refusal has exit code 2, and is valid JSON or SARIF without results', () => {
+  test('a refusal has exit code 2, and is valid JSON or SARIF without results @costly', () => {
     const files = { 'values.yaml': VALUES.replace('  enabled', '\tenabled') };
     const message = expect.stringContaining('Line 2 of values.yaml is not valid YAML');
 
@@ -103,7 +103,7 @@ describe('the command', () => {
   });
 });
 
-test('--max-outage also applies to restarts', async () => {
+test('--max-outage also applies to restarts @costly', async () => {
   const manifest = `kind: StatefulSet
 metadata: { name: db }
 spec: { template: { spec: { containers: [{ name: redis, image: redis }] } } }`;
@@ -140,7 +140,7 @@ test('a comment accepts only the findings of its own file', async () => {
   ]);
 });
 
-test('--max-outage fails a slow failover, and passes the file with the tested fix', async () => {
+test('--max-outage fails a slow failover, and passes the file with the tested fix @costly', async () => {
   const file = join(folderOf({ 'values.yaml': VALUES }), 'values.yaml');
 
   const { findings } = await runCheck([file], { 'max-outage': '5s' });

@@ -51,7 +51,7 @@ test('a restart that loses data fails, and is reported before a single point of 
   expect(reportText(report)).toContain('--purpose development|cache');
 });
 
-test('development accepts an unknown hook, but no unknown probe', async () => {
+test('development accepts an unknown hook, but no unknown probe @costly', async () => {
   const unknown = '{ exec: { command: [/missing.sh] } }';
   const keys = `          lifecycle: { preStop: ${unknown} }\n          livenessProbe: ${unknown}\n`;
   const report = await check(CLUSTER.replace('replicas: 6', 'replicas: 3') + keys, {
@@ -62,7 +62,7 @@ test('development accepts an unknown hook, but no unknown probe', async () => {
   expect(kindsOf(report.accepted)).toContain('warning unknown-hook');
 });
 
-test('the servers of a script share a machine, and no server is blamed for that', async () => {
+test('the servers of a script share a machine, and no server is blamed for that @costly', async () => {
   const nodes = [1, 2, 3, 4, 5, 6].map(
     (at) =>
       `redis-server --port 700${at} --dir /data/${at} --cluster-enabled yes --cluster-node-timeout 1000 &\n`,
@@ -72,7 +72,7 @@ test('the servers of a script share a machine, and no server is blamed for that'
   expect(kindsOf(report.findings)).toEqual(['error one-machine']);
 });
 
-test('pods that may share a machine are a warning, and a slow failover exceeds --max-outage', async () => {
+test('pods that may share a machine are a warning, and a slow failover exceeds --max-outage @costly', async () => {
   const report = await check(CLUSTER, { 'max-outage': '500ms' });
 
   expect(kindsOf(report.findings)).toEqual(['error max-outage', 'warning shared-machine']);
@@ -85,7 +85,7 @@ test('--max-outage also applies to restarts', async () => {
   expect(kindsOf(findings)).toEqual(['error max-outage']);
 });
 
-test('--upgrade-to gives a runbook, and an error for an upgrade that loses the data', async () => {
+test('--upgrade-to gives a runbook, and an error for an upgrade that loses the data @costly', async () => {
   const durable = PAIR.replaceAll("--save ''", '--appendonly yes');
   const flags = { 'upgrade-to': 'redis-8.8' };
 
@@ -141,7 +141,7 @@ describe('a purpose', () => {
     expect(findings.at(-1)).toMatchObject({ id: 'unknown-purpose/cache', line: 2 });
   });
 
-  test('does not accept a deployment that cannot replicate', async () => {
+  test('does not accept a deployment that cannot replicate @costly', async () => {
     const locked = `services:\n${service('a', '--requirepass secret')}${service('b', '--replicaof a 6379')}`;
 
     const { findings } = await check(locked, { purpose: 'development' });

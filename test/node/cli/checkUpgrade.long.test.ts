@@ -96,14 +96,14 @@ test.for([
   expect([verdict, obstacles.map(({ risk }) => risk?.id).join()]).toEqual(['failed', risks]);
 });
 
-test('without Cluster, a relaxed Valkey can replace Redis 8.8, and be rolled back', () => {
+test('without Cluster, a relaxed Valkey can replace Redis 8.8, and be rolled back @costly', () => {
   const { method, steps } = rehearsed(`${SENTINEL}; server redis-8.8`, 'valkey-9.1').runbook!;
 
   expect(method).toBe('relaxed');
   expect(steps.map(({ canRollBack }) => canRollBack)).toEqual([true, true, true, true]);
 });
 
-test('a crash stops a shard whose only replica is down, and later strands the old master', () => {
+test('a crash stops a shard whose only replica is down, and later strands the old master @costly', () => {
   const [first] = rehearsed(CLUSTER, 'redis-8.8').runbook!.steps;
 
   expect(first?.crashes).toMatchObject([
@@ -112,7 +112,7 @@ test('a crash stops a shard whose only replica is down, and later strands the ol
   ]);
 });
 
-test('a Sentinel is upgraded with its pod, and the rollout of Kubernetes is simulated too', () => {
+test('a Sentinel is upgraded with its pod, and the rollout of Kubernetes is simulated too @costly', () => {
   const settings = `${SENTINEL}; rate 20; supervisor kubernetes; appendonly yes; pod-start 1 s`;
   const { setup, sandbox } = new SupervisedRun(settings, 1, withSidecars);
 

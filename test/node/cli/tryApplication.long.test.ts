@@ -80,7 +80,7 @@ test.each([
   ['', ['--mode', 'cluster', 'question.json'], 2, /--mode needs --application without a question/],
   ['', ['--mode', 'cluster', '--settings', 'mode sentinel'], 2, /--mode cluster conflicts with/],
   ['', ['--seeds', '2'], 2, /--seeds needs a question/],
-])('the search of %j with %j exits with %i', async (code, flags, status, text) => {
+])('the search of %j with %j exits with %i @costly', async (code, flags, status, text) => {
   const cwd = folderOf({
     'program.js': `${code}\nfunction check(history) { history.expectUnique('n'); }`,
   });
@@ -90,7 +90,7 @@ test.each([
 test.each([
   [[], 0],
   [['--fail-on-resend'], 1],
-])('with %j, a resent command gives the exit code %i', async (flags, status) => {
+])('with %j, a resent command gives the exit code %i @costly', async (flags, status) => {
   const cwd = folderOf({
     'program.js': `async function request(redis, { number }) { record('n', await redis.incr('k' + number)); }
       function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'twice', one); }`,
@@ -110,7 +110,7 @@ const BROKEN = {
     function check(history) { history.expectUnique('n'); }`,
 };
 
-test('the verdict, the link and the first progress line have the deployment of --mode', async () => {
+test('the verdict, the link and the first progress line have the deployment of --mode @costly', async () => {
   const { status, stdout, stderr } = await captureTry(folderOf(BROKEN), ['--mode', 'cluster']);
 
   const deployment = 'a Cluster deployment (3 masters, 3 replicas)';
@@ -125,7 +125,7 @@ test('the verdict, the link and the first progress line have the deployment of -
   expect(opened.ok && modeOf(opened.value.run.setup)).toBe('cluster');
 });
 
-test('--settings changes the deployment of --mode, and the JSON describes the result', async () => {
+test('--settings changes the deployment of --mode, and the JSON describes the result @costly', async () => {
   const flags = ['--json', '--mode', 'standalone', '--settings', 'replicas 1'];
 
   const { stdout } = await captureTry(folderOf(BROKEN), flags);

@@ -70,7 +70,7 @@ function repliesOf(run: typeof RUN) {
   return bench.host.session!.run.cursor.typedCommands().map(({ replies }) => replies.at(-1)?.text);
 }
 
-test('a run, a comparison and a recorded lesson have no password, and the same replies', async () => {
+test('a run, a comparison and a recorded lesson have no password, and the same replies @costly', async () => {
   const property = fc.asyncProperty(plantedPasswords(5), async (passwords) => {
     const run = runWith(passwords);
     const lesson = { ...recordedLesson(`We send ${passwords[0]}.`), branches: [packBranch(run)] };

@@ -90,7 +90,7 @@ test.each(['copy', 'file'] as const)(
   },
 );
 
-test('the compact tables of more than 128 nodes are restored exactly from a file', () => {
+test('the compact tables of more than 128 nodes are restored exactly from a file @costly', () => {
   const setup = quickSetup(65);
   expect.hasAssertions();
   expectExact('file', setup, [partition(setup), HEAL]);

@@ -76,7 +76,7 @@ test('variables, substitutions and arguments keep any bytes but the null byte', 
   );
 });
 
-test.skipIf(!HAS_GNU_TOOLS)('the filters treat any bytes as the GNU tools do', async () => {
+test.skipIf(!HAS_GNU_TOOLS)('the filters treat any bytes as the GNU tools do @costly', async () => {
   const filters = String.raw`wc -c; wc -l; cut -b2-5; sort; sort -r; uniq; tr -d '\200-\277'; tr -c 'a-z\n' .; tail -n1; head -c -2; paste -s -`;
   await fc.assert(
     fc.property(BYTES, (bytes) => {

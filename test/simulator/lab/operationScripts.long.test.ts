@@ -62,7 +62,7 @@ const CASES: Readonly<Record<Operation['kind'], readonly Case[]>> = {
 };
 
 test.each(Object.values(CASES).flat())(
-  'with "%s", the script of %j reaches the same state as the operation',
+  'with "%s", the script of %j reaches the same state as the operation @costly',
   (settings, actions) => {
     const run = new ScriptedRun(settings, actions).finishScript();
 

@@ -22,7 +22,7 @@ test.each([
   [0.5, 'migrationToUnknown', 'redis-cli -p 7004 cluster setslot 5461 stable'],
   [2, 'migrationWhileDown', 'redis-cli --cluster fix 127.0.0.1:7001 --cluster-yes'],
 ])(
-  'a rebalance %d s after add-node gets the hint %s, whose advice works',
+  'a rebalance %d s after add-node gets the hint %s, whose advice works @costly',
   (pauseS, code, repair) => {
     const lab = new Lab();
     rebalanceEarly(lab, pauseS);

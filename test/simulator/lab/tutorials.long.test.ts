@@ -49,7 +49,7 @@ function typeDebug(lab: Lab, line: string, seconds: number) {
 }
 
 test.each(sampleOf(SERVER_NAMES, 1))(
-  'a cluster on %s is resharded under traffic, and survives DEBUG SEGFAULT',
+  'a cluster on %s is resharded under traffic, and survives DEBUG SEGFAULT @costly',
   (server) => {
     const lab = createCluster(new Lab(labSetup(server)));
     expect(lab.type('$ redis-cli -c -p 7000\nredis 127.0.0.1:7000> set foo bar\nquit')).toContain(

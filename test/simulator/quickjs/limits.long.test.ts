@@ -107,7 +107,7 @@ test.each(['undefined', 'null', "({ type: 'command', target: 'master', commands:
   },
 );
 
-test('requests beyond 500 at once fail', () => {
+test('requests beyond 500 at once fail @costly', () => {
   const { application } = new ApplicationRun(
     applicationSetup('const request = () => sleep(1e4);', '', 400),
   );
@@ -117,7 +117,7 @@ test('requests beyond 500 at once fail', () => {
 test.each([
   ["for (let i = 0; i < 900; i++) record('n', i);", 'records'],
   ["await database.set(number, 'x'.repeat(24e4));", 'historyMb'],
-])('%s stops at the limit %s', (code, limit) => {
+])('%s stops at the limit %s @costly', (code, limit) => {
   const source = `async function request(redis, { number }) { ${code} }`;
   expect(new ApplicationRun(applicationSetup(source, '', 300)).application.error).toMatchObject({
     limit,

@@ -59,7 +59,7 @@ test('invalid runs are left out of the line, and a password is left out of the i
   expect(new Resvg(svg, { font: { loadSystemFonts: false } }).width).toBe(1_080);
 });
 
-test('try and merge save the same plot, and refuse what has none', async () => {
+test('try and merge save the same plot, and refuse what has none @costly', async () => {
   const question = { question: 1, settings: LIGHT, cases: [{ faults: ['0 kill A'] }], seeds: 1 };
   const factors = [{ setting: 'cluster-node-timeout', values: [1000, 2000] }];
   const cwd = folderOf({

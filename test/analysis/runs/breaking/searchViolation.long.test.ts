@@ -102,7 +102,7 @@ test('a stopped search keeps its finished runs', async () => {
   expect(search).toMatchObject({ failure: STOPPED, trials: [{ outcome: 'unbroken' }] });
 });
 
-test('the result and the coverage do not depend on the order in which workers answer', async () => {
+test('the result and the coverage do not depend on the order in which workers answer @costly', async () => {
   let asked = 0;
   const reordered = await searchViolation(
     { setup: setupOf(LIMITER), inputs: [] },

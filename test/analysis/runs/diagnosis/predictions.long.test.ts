@@ -82,7 +82,7 @@ test.each([
   },
 );
 
-test('a restart is not blamed for the writes that a stale master is about to lose', () => {
+test('a restart is not blamed for the writes that a stale master is about to lose @costly', () => {
   const faults = ['8 kill A', '15 cut A/1 from A, A/2, S1, S2, S3', '22 heal'];
   const [button] = buttonsOf(incidentOf('mode sentinel', faults, 24), RESTART_A);
 

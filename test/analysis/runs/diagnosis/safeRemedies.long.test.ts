@@ -88,7 +88,7 @@ function divided(...writers: readonly number[]): Incident {
   return incident(idle(watched(2)), 8, alone, at(5, ...apart), own, writes);
 }
 
-test('if each Sentinel has its own master and all took writes, every remedy states its loss', () => {
+test('if each Sentinel has its own master and all took writes, every remedy states its loss @costly', () => {
   const one = divided(0, 1, 2);
   const known = last(one);
   expect(known.symptom).toMatchObject({ kind: 'divided', amount: 3 });
@@ -97,7 +97,7 @@ test('if each Sentinel has its own master and all took writes, every remedy stat
   expect(applied(one, known.trials[0])).toMatchObject({ masters: [0], unlinkedReplicas: [] });
 });
 
-test('if only one of those masters took writes, it becomes the only master', () => {
+test('if only one of those masters took writes, it becomes the only master @costly', () => {
   expect(recommendedRemedy(last(divided(2)))?.remedy).toEqual({ kind: 'unite', node: 2 });
 });
 
@@ -134,7 +134,7 @@ test("an ACL change is undone by restoring the user's previous rules", () => {
 test.each([
   ['SENTINEL SET mymaster quorum 4', /^\d: SENTINEL SET mymaster quorum 2$/],
   ['SENTINEL REMOVE mymaster', /^\d: SENTINEL MONITOR mymaster 10.0.0.1 7000 2$/],
-])('undoing %s is tested', (line, undone) => {
+])('undoing %s is tested @costly', (line, undone) => {
   const changed = at(5, ...[3, 4, 5].map((node) => typed(node, line)));
   const { trials } = last(incident(idle(watched(2)), 10, changed, at(6, kill(0))));
   expect(trials.flatMap(({ inputs }) => linesOf(inputs))).toContainEqual(

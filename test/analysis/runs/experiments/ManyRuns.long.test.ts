@@ -74,7 +74,7 @@ test.each([
   expect(checkRequirements(many).holding).toEqual(holding);
 });
 
-test('a stopped experiment resumes where it was and gives the same metrics', async () => {
+test('a stopped experiment resumes where it was and gives the same metrics @costly', async () => {
   const own = { seeds: 3, choices: ['', 'hz 20'] };
   const experiment = valueOf(planExperiment(questionOf(own)));
   const rest = stoppedAfter(Infinity);
@@ -118,7 +118,7 @@ test('a loss in one run of 200 is outside the percentile range but is still repo
   });
 });
 
-test('the worst fault sequence is found, minimized and tested with remedies', async () => {
+test('the worst fault sequence is found, minimized and tested with remedies @costly', async () => {
   const settings = 'mode replication; replicas 1; rate 40';
   const experiment = await answered({ settings, cases: [], worst: 2 });
   const { findings, cures = [], tried = 0 } = experiment.search ?? {};

@@ -70,7 +70,7 @@ const COMPOSE = `services:
     environment: [REDIS_MASTER_HOST=store, REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS=2000]
 `;
 
-test('containers on one machine are not partitioned, and slow lookups prevent their failover', async () => {
+test('containers on one machine are not partitioned, and slow lookups prevent their failover @costly', async () => {
   const run = await twinOf(COMPOSE, 'compose.yml');
 
   expect(defaultsOf(run)).toBe('kill hang replica sentinel onlyMachine slowLookups');
@@ -78,7 +78,7 @@ test('containers on one machine are not partitioned, and slow lookups prevent th
   expect(await costIn(run, 'slowLookups')).toMatchObject({ outageS: Infinity, problem: null });
 });
 
-test('a master without persistence fails over if it stays down, and loses its writes if it restarts', async () => {
+test('a master without persistence fails over if it stays down, and loses its writes if it restarts @costly', async () => {
   const run = await sample('restart-empty-bitnami.yaml');
   const down = await costIn(run, 'killForGood');
   const restarted = await costIn(run, 'crash');
@@ -99,7 +99,7 @@ test('no restart is offered if an operator carries it out', async () => {
   ).toBe('killForGood hang partition replica machine together');
 });
 
-test('the nodes that a pasted cluster lists as failed are down in every run', async () => {
+test('the nodes that a pasted cluster lists as failed are down in every run @costly', async () => {
   const line = (letter: string, at: number, flags: string, slots: string): string =>
     `${letter.repeat(40)} 10.1.0.${at}:6379@16379 ${flags} - 0 0 ${at} connected ${slots}`;
   const nodes = [

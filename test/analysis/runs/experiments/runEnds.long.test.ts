@@ -24,7 +24,7 @@ describe('writes at risk', () => {
     [FIVE, [MINORITY, '40 heal']],
     [FIVE, [MINORITY, '40 kill A', '41 heal']],
     [`${FIVE}; failover-timeout 120000`, [MINORITY, '20 heal']],
-  ])('with %s, a later PING does not change the loss of %j', async (settings, faults) => {
+  ])('with %s, a later PING does not change the loss of %j @costly', async (settings, faults) => {
     const cases = [caseOf(...faults), caseOf(...faults, '400 S3> PING')];
 
     const { many } = await answered({ settings, cases, seeds: 3 });
@@ -34,7 +34,7 @@ describe('writes at risk', () => {
     expect(many.values(0, 0, 'writesAtRisk')).toEqual([0, 0, 0]);
   });
 
-  test('a run does not wait for writes that only a repair can decide, and the answer reports them', async () => {
+  test('a run does not wait for writes that only a repair can decide, and the answer reports them @costly', async () => {
     const experiment = await answered({ settings: FIVE, cases: measuring('lostWrites', MINORITY) });
 
     expect(experiment.many.played(0, 0)[0]?.metrics.endUs).toBeLessThan(70e6);
@@ -87,7 +87,7 @@ describe('runs without recovery', () => {
     }
   });
 
-  test('if only some runs do not recover, the headline and the table count them', async () => {
+  test('if only some runs do not recover, the headline and the table count them @costly', async () => {
     const cases = [caseOf('0 kill A', '2..5 kill B')];
     const question = withFactors(questionOf({ settings: LIGHT, cases, seeds: 6 }), timeouts);
 

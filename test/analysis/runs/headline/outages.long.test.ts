@@ -48,7 +48,7 @@ describe('a failover', () => {
     expect(textOf(run)).toMatch(/rites to shard A have been .* A\/1 has replaced A as master, but/);
   });
 
-  test('says that the cluster is down only while every slot is', () => {
+  test('says that the cluster is down only while every slot is @costly', () => {
     const run = new ObservedRun().to(5_000).kill(0);
     const whole = /^The cluster is down \(CLUSTERDOWN\), and writes to shard A have been failing/;
     const partial = new ObservedRun({ config: { 'cluster-require-full-coverage': 'no' } });

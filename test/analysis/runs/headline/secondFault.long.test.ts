@@ -120,7 +120,7 @@ test('the outage of the first master is not attributed to the second', () => {
   );
 });
 
-test('a second failover under Sentinel names the new master, and an old loss is not repeated', () => {
+test('a second failover under Sentinel names the new master, and an old loss is not repeated @costly', () => {
   const run = new ObservedRun(SENTINEL).to(12_000).kill(0).to(25_000);
   const first = run.sentinelFailover.winner;
   run.give(partition([first])).to(32_000);

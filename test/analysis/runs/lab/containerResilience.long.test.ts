@@ -34,7 +34,7 @@ function resilienceOf({ setup, inputs, nowUs }: RecordedRun): ResilienceReport {
 }
 
 test.each(['', '--restart always'])(
-  'a container with a server and a Sentinel fails without its host (%s)',
+  'a container with a server and a Sentinel fails without its host (%s) @costly',
   (options) => {
     const sentinels = ['one', 'two', 'three'].map((name) => execSentinel(name));
     const run = play([startServers(options), 5, sentinels.join('\n'), 20]);
@@ -72,7 +72,7 @@ test('a container whose main process is its newest node can be killed as a whole
   expect(states.filter((state) => state === 'dead')).toHaveLength(2);
 });
 
-test('a container with the master and two of three Sentinels is a single point of failure', () => {
+test('a container with the master and two of three Sentinels is a single point of failure @costly', () => {
   const sentinels = [execSentinel('one'), execSentinel('one', 26_380), execSentinel('two')];
 
   const report = resilienceOf(play([startServers(), 5, sentinels.join('\n'), 20]));

@@ -30,15 +30,18 @@ function checkPage(run: RecordedRun): string {
   return `  ${outages.length} | ${text}`;
 }
 
-test.each(Object.entries(WALKS))('the headline follows the walk "%s"', async (name, steps) => {
-  const run = play([]);
-  const lines = steps.map((step) => {
-    play([step], run);
-    if (typeof step === 'number') return checkPage(run);
-    return typeof step === 'string' ? step : step.type;
-  });
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`headlines/${name}.txt`);
-});
+test.each(Object.entries(WALKS))(
+  'the headline follows the walk "%s" @costly',
+  async (name, steps) => {
+    const run = play([]);
+    const lines = steps.map((step) => {
+      play([step], run);
+      if (typeof step === 'number') return checkPage(run);
+      return typeof step === 'string' ? step : step.type;
+    });
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`headlines/${name}.txt`);
+  },
+);
 
 test.each(TRANSCRIPTS)('each step of $name has a headline', ({ steps }) => {
   const run = play([]);

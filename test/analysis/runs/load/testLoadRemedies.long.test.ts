@@ -32,7 +32,7 @@ function remediesFor(run: Sandbox): readonly LoadRemedy[] {
 const buttonsOf = (remedies: readonly LoadRemedy[]): readonly string[] =>
   remedies.map((one) => `${t(`loadRemedies.${one.kind}`)} / ${describeLoadEffect(one, t)}`);
 
-test('a shard does not help with a hot key, and reading from replicas does what its button says', () => {
+test('a shard does not help with a hot key, and reading from replicas does what its button says @costly', () => {
   const run = start({ rate: 6_000, traffic: { keys: 'hot', hotPercent: 95 } });
   const remedies = remediesFor(run);
 
@@ -54,7 +54,7 @@ test.each([
   expect(buttonsOf(remediesFor(run)).join()).toMatch(button);
 });
 
-test('a rebalance is the first remedy for uneven slots', () => {
+test('a rebalance is the first remedy for uneven slots @costly', () => {
   const even: RunSetup = { ...DEFAULT_RUN, serverSize: 'small', workload: NO_WORKLOAD };
   const { setup, inputs } = drawLoad(randomSourceOf({ seed: 4 }, 'load'), even, ['unevenSlots']);
   const run = play(play(Sandbox.ofSetup(engineApi, setup)), inputs);
@@ -69,7 +69,7 @@ const EVICT = 'Evict keys (allkeys-lru) / Accepts writes, but deletes other keys
 test.each([
   [2_200, ['Add a shard / All keys fit (on the resulting topology)', EVICT]],
   [4_000, [EVICT, 'Add a shard / The keys still do not fit (on the resulting topology)']],
-])('a shard for full memory is tested with all %i keys', (keySpace, buttons) => {
+])('a shard for full memory is tested with all %i keys @costly', (keySpace, buttons) => {
   const workload = { keySpace, valueBytes: 5_000, readPercent: 0 };
   const run = start({ rate: 3_000, workload, config: { maxmemory: '6mb' } });
 
@@ -108,7 +108,7 @@ test('a trial without traffic is not a recovery', () => {
   expect(judgeLoadTrial({ kind: 'staleReads', nodes: [3] }, idle, idle)).toBeNull();
 });
 
-test('eviction is no remedy if the replication backlog alone would fill the memory', () => {
+test('eviction is no remedy if the replication backlog alone would fill the memory @costly', () => {
   const setup = {
     ...trafficSetup({ rate: 3_000, workload: { readPercent: 0 } }),
     serverSize: 'full',

@@ -18,7 +18,7 @@ function reshard(bench: HostBench, slots: number): string[] {
   return `${line} --cluster-slots ${slots} --cluster-yes`.split(' ');
 }
 
-test('a dry run predicts the real outcome and does not affect the run', () => {
+test('a dry run predicts the real outcome and does not affect the run @costly', () => {
   const bench = opened();
   const argv = reshard(bench, 500);
   const before = bench.get('run.hash', null);

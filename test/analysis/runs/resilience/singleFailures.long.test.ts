@@ -101,7 +101,7 @@ test('a large cluster is observed until replicas that split the vote have retrie
   expect(reports[0]?.watchedUs).toBe(105_000_000);
 });
 
-test('a failure is not blamed for the writes that an ongoing split brain puts at risk', () => {
+test('a failure is not blamed for the writes that an ongoing split brain puts at risk @costly', () => {
   const cut = {
     type: 'link.cut',
     from: [0, 3],

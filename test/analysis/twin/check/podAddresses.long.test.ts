@@ -39,7 +39,7 @@ test.each([
   expect(read?.plan.groups[0]?.master.supervised?.supervision?.address).toBe(address);
 });
 
-test('writes resume after a rollout only with cluster-announce-ip, which is the fix', async () => {
+test('writes resume after a rollout only with cluster-announce-ip, which is the fix @costly', async () => {
   const silent = await runCheck([folderOf(masters(''))], {});
   const announcing = await runCheck([folderOf(masters(ANNOUNCES_IP))], {});
 

@@ -17,7 +17,7 @@ test.each([
   expect((await fixOf('no-failover', 'compose.yml', text))?.fix).toMatch(fix);
 });
 
-test('a restart that loses writes over a short timeout names it, and raises it', async () => {
+test('a restart that loses writes over a short timeout names it, and raises it @costly', async () => {
   const text =
     'architecture: replication\nsentinel:\n  enabled: true\n  downAfterMilliseconds: 300\nreplica:\n  podAntiAffinityPreset: hard\n';
   const found = await fixOf('restart-loses-writes', 'values.yaml', text);

@@ -150,7 +150,7 @@ test('Sentinels on several Docker hosts that announce no address are reported', 
   expect((await check(Object.fromEntries(files))).kinds).toContain('unknown-announced');
 });
 
-test('projects with the same container name are separate, although they join one network', async () => {
+test('projects with the same container name are separate, although they join one network @costly', async () => {
   const main = (options = '') => ({
     image,
     container_name: 'main',
@@ -223,7 +223,7 @@ test('a name of another project’s container may be that of its machine, and gi
   expect(report.find('unknown-host')?.title).toContain('a container of another Compose project');
 });
 
-test('an error that exists only if a complete file is an override is a warning', async () => {
+test('an error that exists only if a complete file is an override is a warning @costly', async () => {
   const files = {
     'compose.yml': compose({
       main: server(),

@@ -15,7 +15,7 @@ describe.skipIf(!HAS_GNU_TOOLS)('the output equals that of bash', () => {
     expect(compareWithBash([script])).toEqual({ known: 1, differences: [] });
   });
 
-  test('for generated scripts, of which most are not unknown', () => {
+  test('for generated scripts, of which most are not unknown @costly', () => {
     const scripts = [...Array(300).keys()].map((seed) => generateScript(seed));
     const { known, differences } = compareWithBash(scripts);
 

@@ -286,7 +286,7 @@ describe('any sequence of edits', () => {
     }
   }
 
-  test('gives a valid lesson, changes no other step, and can be undone', async () => {
+  test('gives a valid lesson, changes no other step, and can be undone @costly', async () => {
     const property = fc.property(fc.array(fc.tuple(fc.nat(), edits), { size: 'medium' }), (all) => {
       let history = startHistory(asking);
       for (const [pick, edit] of all) {

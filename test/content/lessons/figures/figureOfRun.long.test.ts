@@ -72,7 +72,7 @@ test.each([
   }
 });
 
-test('the replication delay replaces the author’s, and only a run with lost writes reports them', async () => {
+test('the replication delay replaces the author’s, and only a run with lost writes reports them @costly', async () => {
   const delay: TimedInput = {
     atUs: 1_000_000,
     input: { type: 'replication.delay', delayUs: 300_000 },
@@ -86,7 +86,7 @@ test('the replication delay replaces the author’s, and only a run with lost wr
   expect(losses).toEqual([...new Set(losses.filter((one) => one > 0))].toSorted((a, b) => a - b));
 });
 
-test('a value with which no replica is promoted says so', async () => {
+test('a value with which no replica is promoted says so @costly', async () => {
   const inputs: TimedInput[] = [
     { atUs: 4_000_000, input: { type: 'node.pause', node: 0 } },
     { atUs: 10_000_000, input: { type: 'node.resume', node: 0 } },

@@ -116,7 +116,7 @@ function sendWords(bench: IncidentBench, node: number, words: readonly string[])
   bench.run(1);
 }
 
-test('an endless function is not executed for ever, and FUNCTION KILL is recommended', async () => {
+test('an endless function is not executed for ever, and FUNCTION KILL is recommended @costly', async () => {
   const bench = new IncidentBench(BUSY_CLUSTER);
   sendWords(bench, 2, ['FUNCTION', 'LOAD', LIBRARY]);
   sendWords(bench, 2, ['FCALL', 'spin', '0']);
@@ -140,7 +140,7 @@ test('a script that has written is not advised to be killed', async () => {
   expect(titlesOf(explained)).toContain('Run SHUTDOWN NOSAVE on C');
 });
 
-test('a script that finishes soon is not called endless', async () => {
+test('a script that finishes soon is not called endless @costly', async () => {
   const bench = new IncidentBench(BUSY_CLUSTER);
   sendWords(bench, 2, ['EVAL', 'for i = 1, 5e7 do end', '0']);
 

@@ -204,7 +204,7 @@ test.each(['FLUSHALL', 'ACL SETUSER default -scan'])(
   },
 );
 
-test('a large MIGRATE is in the slow log of its source, and blocks both nodes', () => {
+test('a large MIGRATE is in the slow log of its source, and blocks both nodes @costly', () => {
   const bench = new IncidentBench({ replicas: 1 });
   bench.cli(1, 'REPLICAOF NO ONE');
   bench.cli(0, `HSET big ${Array.from({ length: 300_000 }, (_, at) => `f${at} v`).join(' ')}`);

@@ -9,7 +9,7 @@ const VALUE = 'x'.repeat(4_000);
 const codesOf = ({ words }: IncidentBench): readonly string[] =>
   words.causes.map(({ code }) => code);
 
-test('a hash tag that fills one master is named, and an idle client is no recovery', async () => {
+test('a hash tag that fills one master is named, and an idle client is no recovery @costly', async () => {
   const bench = new IncidentBench({ ...CLUSTER, config: { maxmemory: '3mb' } });
   const client = bench.connect(0);
   for (let key = 0; key < 300; key++) client.ask(encoded(`SET {b}:${key} ${VALUE}`));

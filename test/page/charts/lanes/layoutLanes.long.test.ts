@@ -114,7 +114,7 @@ function fits(shape: CardsShape, room: Room): boolean {
   return height * fontPx <= room.heightPx + 1e-6 && width * fontPx <= room.widthPx + 1e-6;
 }
 
-test('up to 60 nodes, no parts overlap, all are inside, and no line crosses a part', async () => {
+test('up to 60 nodes, no parts overlap, all are inside, and no line crosses a part @costly', async () => {
   await fc.assert(
     fc.property(SHAPES, ROOMS, (shape, room) => {
       const layout = layoutLanes(shape, room);

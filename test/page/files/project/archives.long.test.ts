@@ -86,13 +86,13 @@ test('a tar archive that announces more than 1 GiB is refused at that header', a
   expect(await filesOf('sh', script, 'out.tgz')).toEqual({ ok: false, error: 'sourceTooLarge' });
 });
 
-test('a video of 100 MiB in a tar.gz file is skipped', async () => {
+test('a video of 100 MiB in a tar.gz file is skipped @costly', async () => {
   const script = `${FILES}; truncate -s 100M demo/a.mov; tar -cf - demo | gzip -1 > out.tgz`;
 
   expect(await filesOf('sh', script, 'out.tgz')).toEqual(READ);
 });
 
-test('70,000 files in node_modules, for which zipfile writes Zip64, are skipped', async () => {
+test('70,000 files in node_modules, for which zipfile writes Zip64, are skipped @costly', async () => {
   const script = `
 import zipfile
 with zipfile.ZipFile('out.zip', 'w') as z:

@@ -22,6 +22,7 @@ import {
   typeLine,
 } from '../../../support/guidedPage.ts';
 import { QuickHost } from '../../../support/quickHost.ts';
+import { sampleOf } from '../../../support/sampleOf.ts';
 import { workspace } from '../../../support/workspace.ts';
 
 const AUTOMATIC = [
@@ -64,7 +65,7 @@ async function pressUntil(last: string): Promise<string> {
 }
 
 describe.each(MODES)('in $mode mode', ({ setup, path }) => {
-  test.each(CASES)(
+  test.each(sampleOf(CASES, 4))(
     'the main button loses three writes on $server, seed $seed, $draft',
     async ({ server, seed, draft }) => {
       await openPaused({ ...setup, seed }, server);

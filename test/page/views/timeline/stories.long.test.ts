@@ -94,7 +94,7 @@ test('clients wait for the shard that is down at the time, and not for one that 
   ]);
 });
 
-test('the shards of a lost site share a lane, and their promotions are counted', () => {
+test('the shards of a lost site share a lane, and their promotions are counted @costly', () => {
   const { context, requests } = timelineOfStory(/20 masters/);
 
   expect(requests.map(({ title }) => title)).toEqual([

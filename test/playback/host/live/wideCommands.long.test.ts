@@ -88,7 +88,7 @@ test('a call with this many arguments overflows a short stack', () => {
   onShortStack(() => expect(() => Math.max(...names.map(Number))).toThrow(RangeError));
 });
 
-test('a command may have more arguments than a JavaScript call', () => {
+test('a command may have more arguments than a JavaScript call @costly', () => {
   const bench = new LiveBench({ cpu: 'free' });
   const program = bench.connect();
   onShortStack(() => {

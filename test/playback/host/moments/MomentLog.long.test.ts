@@ -196,28 +196,33 @@ test('a look-ahead finds the moments that then happen, and leaves the run unchan
 
 const SEEDS = Array.from({ length: IS_SWEEP ? 80 : 8 }, (_, at) => SAMPLE_SEED * 1_000 + at);
 
-test.each(SEEDS)('in random run %i, no moment changes with time, rewinds or forks', (seed) => {
-  const plan = drawRun(seed);
-  // The simulation loop uses more consoles than the page has.
-  const inputs = listInputs(plan).map(({ atUs, input }) => ({
-    atUs,
-    input: 'console' in input ? { ...input, console: input.console % 16 } : input,
-  }));
-  const endUs = Math.min(60 * S, (inputs.at(-1)?.atUs ?? 0) + 10 * S);
-  const bench = new HostBench(engineApi);
-  const all = bench.get('run.moments', { setup: plan.setup, inputs, atUs: endUs });
-  bench.get('run.open', { setup: plan.setup, inputs, atUs: 0 });
+test.each(SEEDS)(
+  'in random run %i, no moment changes with time, rewinds or forks @costly',
+  (seed) => {
+    const plan = drawRun(seed);
+    // The simulation loop uses more consoles than the page has.
+    const inputs = listInputs(plan).map(({ atUs, input }) => ({
+      atUs,
+      input: 'console' in input ? { ...input, console: input.console % 16 } : input,
+    }));
+    const endUs = Math.min(60 * S, (inputs.at(-1)?.atUs ?? 0) + 10 * S);
+    const bench = new HostBench(engineApi);
+    const all = bench.get('run.moments', { setup: plan.setup, inputs, atUs: endUs });
+    bench.get('run.open', { setup: plan.setup, inputs, atUs: 0 });
 
-  for (const atUs of new Set(all.flatMap((one) => [Math.max(0, one.atUs - 1), one.atUs]))) {
-    bench.get('transport.seek', { atUs });
-    expect(bench.get('run.moments', null)).toEqual(all.filter((one) => one.atUs <= atUs));
-  }
-  const forkUs = all[all.length >> 1]?.atUs ?? 0;
-  bench.get('run.again', { atUs: forkUs, inputs: inputs.filter(({ atUs }) => atUs >= forkUs) });
-  bench.get('transport.seek', { atUs: endUs });
-  expect(bench.get('run.moments', null)).toEqual(all);
+    for (const atUs of new Set(all.flatMap((one) => [Math.max(0, one.atUs - 1), one.atUs]))) {
+      bench.get('transport.seek', { atUs });
+      expect(bench.get('run.moments', null)).toEqual(all.filter((one) => one.atUs <= atUs));
+    }
+    const forkUs = all[all.length >> 1]?.atUs ?? 0;
+    bench.get('run.again', { atUs: forkUs, inputs: inputs.filter(({ atUs }) => atUs >= forkUs) });
+    bench.get('transport.seek', { atUs: endUs });
+    expect(bench.get('run.moments', null)).toEqual(all);
 
-  const promotionsUs = all.flatMap(({ kind, atUs }) => (kind === 'promotion' ? atUs : []));
-  const won = failoversOf(bench.get('run.attach', null).summary).filter((one) => one.wonAtUs >= 0);
-  expect(promotionsUs).toEqual(expect.arrayContaining(won.map(({ wonAtUs }) => wonAtUs)));
-});
+    const promotionsUs = all.flatMap(({ kind, atUs }) => (kind === 'promotion' ? atUs : []));
+    const won = failoversOf(bench.get('run.attach', null).summary).filter(
+      (one) => one.wonAtUs >= 0,
+    );
+    expect(promotionsUs).toEqual(expect.arrayContaining(won.map(({ wonAtUs }) => wonAtUs)));
+  },
+);

@@ -19,7 +19,7 @@ function countAfresh(world: World) {
   return countWrites({ ...world, ledger: { ...world.ledger, log: world.ledger.log.copy() } });
 }
 
-test('incremental counts equal a count of the whole log, during random faults', () => {
+test('incremental counts equal a count of the whole log, during random faults @costly', () => {
   const seen = { atRisk: 0, lost: 0 };
   for (const seed of [1, 2, 3, 4, 5, 6, 7, 8]) {
     const { setup, inputs } = drawFaultedCluster(seed);

@@ -34,7 +34,7 @@ describe('in a cluster', () => {
     expect(run.wait(30_000).summary.clients.errors).toBe(errors);
   });
 
-  test('a shard is added and removed without an error, and the second operation waits', () => {
+  test('a shard is added and removed without an error, and the second operation waits @costly', () => {
     const run = new OperatedRun().start('add shard; remove D,D/1').wait(1_000);
     expect(run.summary.operations?.map(({ state }) => state)).toEqual(['running', 'queued']);
     expect(run.summary.nodes.slice(6).map(({ membership }) => membership)).toEqual([

@@ -146,7 +146,7 @@ test('[SU15] an operator joins a cluster node that has lost its nodes.conf', () 
 });
 
 test.each(sampleOf(['cluster', 'sentinel'], 1))(
-  'in %s mode, a checkpoint from the middle of any script continues like the original',
+  'in %s mode, a checkpoint from the middle of any script continues like the original @costly',
   (mode) => {
     const settings = `mode ${mode}; ${K8S}; volume ephemeral; operator-interval 1 s; liveness ping every 500 ms; readiness sync every 500 ms; pod-start 1 s; rate 10`;
     const straight = new SupervisedRun(settings).do('rolling restart with failover').wait(30);

@@ -34,7 +34,7 @@ async function headlines(question: Question): Promise<readonly string[]> {
 }
 
 describe('experiments with a known answer', () => {
-  test('the outage grows with the node timeout, and the size of the cluster hardly matters', async () => {
+  test('the outage grows with the node timeout, and the size of the cluster hardly matters @costly', async () => {
     const factors = [factor('cluster-node-timeout', '5 s', 1_000, 2_000), factor('masters', 3, 4)];
 
     const [first, second, ...others] = await headlines(
@@ -49,7 +49,7 @@ describe('experiments with a known answer', () => {
     expect(others).toEqual([]);
   });
 
-  test('a pause causes a failover only if it outlasts the node timeout of 2 s', async () => {
+  test('a pause causes a failover only if it outlasts the node timeout of 2 s @costly', async () => {
     const length = factor('fault-length', 0.5, 1.5, 6);
     const question = sweep([length], ['0 pause A', '3 resume A'], 'unnecessaryFailovers');
     const experiment = await answered(question);
@@ -60,7 +60,7 @@ describe('experiments with a known answer', () => {
     expect(answerText(experiment)).not.toContain('for 3 s');
   });
 
-  test('a second factor that changes nothing is no condition of the finding', async () => {
+  test('a second factor that changes nothing is no condition of the finding @costly', async () => {
     const factors = [
       factor('cluster-node-timeout', 1_000, 3_000),
       factor('slowlog-max-len', 128, 64),
@@ -72,7 +72,7 @@ describe('experiments with a known answer', () => {
     ]);
   });
 
-  test('a crash loses the writes of one replication delay', async () => {
+  test('a crash loses the writes of one replication delay @costly', async () => {
     const delay = factor('replication-delay', 0, 300, 900);
     const own = { settings: 'rate 150; reads 0', seeds: 6 };
 

@@ -12,7 +12,7 @@ const { observers } = engineApi;
 const LIGHT = 'clients 1; rate 2; reads 0';
 const READING = 'read-from replicas; keys 50; rate 200';
 
-test('measuring every metric changes neither the state nor the trace of a run', () => {
+test('measuring every metric changes neither the state nor the trace of a run @costly', () => {
   const faults = ['0 cut A from all', '6 kill B/1'];
   const all = [...METRIC_NAMES, ...listFieldMetrics('info'), ...listFieldMetrics('clusterInfo')];
   const [plain, probed] = [[], all].map((metrics) => {

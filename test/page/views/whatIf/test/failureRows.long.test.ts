@@ -76,7 +76,7 @@ test('a machine with the whole last shard leads, and its fix helps', async () =>
   expect(verdictAt(tested, worst)?.kind).toBe('helps');
 });
 
-test('equal machines share a row, until the fix of one of them is tested', async () => {
+test('equal machines share a row, until the fix of one of them is tested @costly', async () => {
   const tested = await testOf(nodeList([1, 2, 3], [1, 2, 3]));
 
   await headlineOf(tested);

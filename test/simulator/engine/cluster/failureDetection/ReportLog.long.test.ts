@@ -87,29 +87,25 @@ test('reports in several pages keep their times and reporters when the log is wi
   expect(log.total).toBe(0);
 });
 
-test(
-  '140 nodes that lose a master behave as with report lists, and do not trace single reports',
-  { timeout: 60_000 },
-  () => {
-    const worlds = [false, true].map((hasLists) => {
-      const world = settledWorld({ masters: 70, timeoutMs: 4_000 });
-      // A node that already stores failure reports in lists keeps using lists.
-      for (const server of hasLists ? world.servers : [])
-        server?.cluster?.failReports.set(NO_SUBJECT, new Map());
-      give(world, { type: 'node.kill', node: 0 });
-      runFor(world, 9_000);
-      give(world, { type: 'node.restart', node: 0, files: 'kept' });
-      runFor(world, 3_000);
-      return world;
-    });
-    const [logged, listed] = worlds.map((world) => ({
-      lived: livedBy(world),
-      kinds: world.trace.events.map(({ kind }) => kind),
-    }));
+test('140 nodes that lose a master behave as with report lists, and do not trace single reports @costly', () => {
+  const worlds = [false, true].map((hasLists) => {
+    const world = settledWorld({ masters: 70, timeoutMs: 4_000 });
+    // A node that already stores failure reports in lists keeps using lists.
+    for (const server of hasLists ? world.servers : [])
+      server?.cluster?.failReports.set(NO_SUBJECT, new Map());
+    give(world, { type: 'node.kill', node: 0 });
+    runFor(world, 9_000);
+    give(world, { type: 'node.restart', node: 0, files: 'kept' });
+    runFor(world, 3_000);
+    return world;
+  });
+  const [logged, listed] = worlds.map((world) => ({
+    lived: livedBy(world),
+    kinds: world.trace.events.map(({ kind }) => kind),
+  }));
 
-    expect(logged?.lived).toEqual(listed?.lived);
-    expect(logged?.kinds).toEqual(listed?.kinds.filter((kind) => kind !== 'node.reported'));
-    expect(logged?.kinds).toContain('failover.won');
-    expect(listed?.kinds).toContain('node.reported');
-  },
-);
+  expect(logged?.lived).toEqual(listed?.lived);
+  expect(logged?.kinds).toEqual(listed?.kinds.filter((kind) => kind !== 'node.reported'));
+  expect(logged?.kinds).toContain('failover.won');
+  expect(listed?.kinds).toContain('node.reported');
+});

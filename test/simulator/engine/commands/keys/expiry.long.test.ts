@@ -51,7 +51,7 @@ test('a thousand keys of one moment are gone at the next tick', () => {
   expect(server.command('DBSIZE')).toBe(0);
 });
 
-test('a hundred thousand keys take about 0.6 s to expire and often hit the time limit', () => {
+test('a hundred thousand keys take about 0.6 s to expire and often hit the time limit @costly', () => {
   const server = oneServer({ machine: 'recorded' });
   fill(server, 'k', 100_000, 1000);
   const due = server.server.commandMs;

@@ -52,7 +52,7 @@ async function drawingsOf(lesson: Lesson, last: number, seed: number): Promise<s
 }
 
 test.each(sampleOf([42, 1, 2, 3, 4, 5], 1))(
-  'the keys move singly, and only MOVED changes the slot map, seed %i',
+  'the keys move singly, and only MOVED changes the slot map, seed %i @costly',
   async (seed) => {
     expect(await drawingsOf(MOVING, 7, seed)).toEqual([
       'C | MIGRATE, key by key: D has 0 of 5 | map C',

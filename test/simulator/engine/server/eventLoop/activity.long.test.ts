@@ -110,7 +110,7 @@ function disableGateSkipping(): void {
 }
 
 test.each(SEEDS)(
-  'skipping dispatch checks gives the same result as running them, seed %i',
+  'skipping dispatch checks gives the same result as running them, seed %i @costly',
   (seed) => {
     const skipping = eventful(seed);
     disableGateSkipping();
