@@ -66,6 +66,7 @@ const REFUSALS = [
   ['NOREPLICAS', 'tooFewReplicas'],
   ['unreachable masters is dangerous', 'goneMaster'],
   ['having different values', 'twoValues'],
+  ['Target instance replied with error: OOM', 'fullTarget'],
 ] as const;
 
 function findOpenSlot(world: World): readonly Finding[] {

@@ -59,6 +59,8 @@ export type ExceptionName =
    * and redis-cli does not choose between them.
    */
   | 'twoValues'
+  /** A slot stays open because its target has reached maxmemory, and rejects the keys. */
+  | 'fullTarget'
   /**
    * A master has stale keys. It was a replica when its shard lost a slot, and only the previous
    * master deleted the slot's keys.
