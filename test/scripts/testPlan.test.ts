@@ -101,9 +101,7 @@ describe('the suites', () => {
 
   it('keep the tests of the releases and of past bugs in the gate', () => {
     const promises = listTestFiles().filter(
-      (file) =>
-        /released|Regressions|\/package\./.test(file) ||
-        /regression (seed|run)\b/.test(readText(file)),
+      (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
     );
 
     expect(promises.length).toBeGreaterThan(10);

@@ -32,16 +32,21 @@ test.for(DANGEROUS_STEPS)('the step %s does no harm, and its text has every prec
   expect(searchSeed(1, step)).toMatchObject({ problems: [], missingPhrases: [] });
 });
 
-test('a Sentinel that demotes the chosen master during the removals leaves no second master', () => {
+test('a Sentinel that demotes the chosen master during the removals leaves no second master @costly', () => {
   expect(searchSeed(32_280_438, 'monitorAgain').problems).toEqual([]);
 });
 
-test('a stopped master stays down after a SENTINEL FAILOVER that is aborted', () => {
+test('a stopped master stays down after a SENTINEL FAILOVER that is aborted @costly', () => {
   expect(searchSeed(150_001_863, 'sentinelFailover').problems).toEqual([]);
 });
 
-test.for(HARMFUL_TEXTS)('the search finds the harm in the old text of %s', ([step, text, harm]) => {
-  const seeds = Array.from({ length: SEEDS_MAX }, (_, seed) => seed);
+test.for(HARMFUL_TEXTS)(
+  'the search finds the harm in the old text of %s @costly',
+  ([step, text, harm]) => {
+    const seeds = Array.from({ length: SEEDS_MAX }, (_, seed) => seed);
 
-  expect(seeds.some((seed) => harm.test(searchSeed(seed, step, text).problems.join()))).toBe(true);
-});
+    expect(seeds.some((seed) => harm.test(searchSeed(seed, step, text).problems.join()))).toBe(
+      true,
+    );
+  },
+);

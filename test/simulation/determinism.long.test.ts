@@ -64,12 +64,12 @@ describe('the state at a moment', () => {
     expect(hashAt(open(), END_US)).toBe(straight);
   });
 
-  test('differs for another seed and without one input', () => {
+  test('differs for another seed and without one input @costly', () => {
     expect(hashAt(open({ ...DEFAULT_RUN, seed: 43 }), END_US)).not.toBe(straight);
     expect(hashAt(open(DEFAULT_RUN, STORMY.slice(1)), END_US)).not.toBe(straight);
   });
 
-  test('is the same through stops at random moments, forward and back', () => {
+  test('is the same through stops at random moments, forward and back @costly', () => {
     const bench = open();
     // A slow machine needs many time slices and therefore makes many checkpoints.
     bench.lookMs = 5;
@@ -101,7 +101,7 @@ describe('the state at a moment', () => {
     expect(hashAt(bench, END_US)).toBe(straight);
   });
 
-  test('is the same with every view subscribed', () => {
+  test('is the same with every view subscribed @costly', () => {
     const bench = open();
     bench.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: 1 });
     const topics = ['overview', 'clusterNodes', 'info', 'config', 'log', 'replication', 'keys'];
@@ -118,7 +118,7 @@ describe('the state at a moment', () => {
     expect(bench.get('run.hash', null)).toBe(straight);
   });
 
-  test('is the same stepped by events, messages and ticks, back and forth', () => {
+  test('is the same stepped by events, messages and ticks, back and forth @costly', () => {
     const bench = open();
     bench.get('transport.seek', { atUs: 5 * S });
     for (const by of ['event', 'message', 'tick'] as const) {
@@ -132,7 +132,7 @@ describe('the state at a moment', () => {
     expect(hashAt(bench, END_US)).toBe(straight);
   });
 
-  test('is the same after another branch was looked at', () => {
+  test('is the same after another branch was looked at @costly', () => {
     const bench = open();
     hashAt(bench, END_US);
     hashAt(bench, 7 * S);
@@ -143,7 +143,7 @@ describe('the state at a moment', () => {
     expect(bench.get('run.hash', null)).toBe(straight);
   });
 
-  test('is the same in a run reopened by its link', () => {
+  test('is the same in a run reopened by its link @costly', () => {
     const bench = open();
     hashAt(bench, END_US);
     const link = bench.get('run.link', null);
@@ -220,7 +220,7 @@ test.each(
     SCRIPTED_SCENARIOS.map((one) => [one.setup.scenario, one] as const),
     2,
   ),
-)('the trace of %s is the same through checkpoints', (_, { setup, inputs }) => {
+)('the trace of %s is the same through checkpoints @costly', (_, { setup, inputs }) => {
   const traceOf = (lookMs: number): unknown => {
     const bench = open(expandSetup(setup), inputs);
     bench.lookMs = lookMs;

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { startWords } from '../../tools/screen/startWords.ts';
 import { SCOPES } from '../../tools/simulation/checkers/scopes.ts';
@@ -14,10 +14,11 @@ const FOLDER = new URL('regressions/', import.meta.url);
 /** Replays the stored runs that once failed. Two test files share them, so that they use two cores. */
 export function testRegressions(isOwn: (regression: Regression) => boolean): void {
   beforeAll(startWords);
-  for (const file of readdirSync(FOLDER)) {
+  for (const file of globSync('**/*.json', { cwd: FOLDER }).toSorted()) {
     const regression = readRegression(new URL(file, FOLDER));
     if (!isOwn(regression)) continue;
-    test(`${file}: ${regression.bug}`, () => {
+    const mark = /^costly[/\\]/.test(file) ? ' @costly' : '';
+    test(`${file}: ${regression.bug}${mark}`, () => {
       const result = checkRun(regression);
 
       expect(result.failures.map(describeFailure)).toEqual([]);

@@ -80,7 +80,7 @@ test('the setup of a server that gained Sentinels has their settings and the pre
   expect(sentinelFailover).toMatchObject({ winner: 1, quorum: 2, downAfterMs: 1_500 });
 });
 
-test('the setup of a cluster has an added shard, and lacks a removed one', () => {
+test('the setup of a cluster has an added shard, and lacks a removed one @costly', () => {
   const run = new BuiltRun({ workload, server: 'valkey-9.1' }).to(3_000);
   run
     .act(newServer(run.summary.nodes, null), startInput({ kind: 'join', node: 6 }))
@@ -129,7 +129,7 @@ test('the old settings are those at the last fault, or else the initial ones', (
   expect(differences()).toEqual([{ name: 'appendfsync', values: ['everysec', 'always'] }]);
 });
 
-test('the resilience check finds that added Sentinels replace the master', () => {
+test('the resilience check finds that added Sentinels replace the master @costly', () => {
   const { setup, inputs, world } = grownToSentinel();
   const reports: ResilienceReport[] = [];
   finish(
@@ -148,7 +148,7 @@ test('the diagnosis names a harmful setting, and restores it on all nodes', () =
   expect(helpful(diagnosis)).toContainEqual({ kind: 'set', name: harmful.name, value: '0' });
 });
 
-test('the diagnosis lists an operation as one action, and does not blame it for a later failure', () => {
+test('the diagnosis lists an operation as one action, and does not blame it for a later failure @costly', () => {
   const run = new BuiltRun({ base: ONE_SERVER_SETUP, workload }).to(1_000);
   run.act(...addReplicaInputs(run.summary.nodes, 0, false));
   const { cause } = run

@@ -20,7 +20,7 @@ test('a step opened by link has the state that the earlier steps produce @costly
   expect(here?.facts.summary).toEqual(there?.facts.summary);
 });
 
-test('going back shows the world of that step, and keeps what came after as a branch', async () => {
+test('going back shows the world of that step, and keeps what came after as a branch @costly', async () => {
   const { player, bench } = new LessonBench();
   await player.open(TAKEOVER, ELECTION, 42);
   const wonUs = bench.host.session?.run.nowUs ?? 0;

@@ -83,16 +83,19 @@ test.each([SET, 'set instances 2 on the clients', 'pause client 1', 'lose next r
   },
 );
 
-test.each([TICKETS, PAYMENT])('the wrong change in $name still breaks the rule', async (lesson) => {
-  const steps = lesson.steps.slice(-2);
-  const wrong = steps[0]?.actions?.findIndex(({ solves }) => !solves) ?? -1;
-  const { player } = new LessonBench();
+test.each([TICKETS, PAYMENT])(
+  'the wrong change in $name still breaks the rule @costly',
+  async (lesson) => {
+    const steps = lesson.steps.slice(-2);
+    const wrong = steps[0]?.actions?.findIndex(({ solves }) => !solves) ?? -1;
+    const { player } = new LessonBench();
 
-  await player.open({ ...lesson, steps }, 1, 42, { predictions: {}, choices: { 0: wrong } });
+    await player.open({ ...lesson, steps }, 1, 42, { predictions: {}, choices: { 0: wrong } });
 
-  expect(player.state).toMatchObject({
-    isElse: true,
-    facts: { summary: { application: { verdict: 'broken' } } },
-  });
-  expect(player.holds()).toBe(false);
-});
+    expect(player.state).toMatchObject({
+      isElse: true,
+      facts: { summary: { application: { verdict: 'broken' } } },
+    });
+    expect(player.holds()).toBe(false);
+  },
+);

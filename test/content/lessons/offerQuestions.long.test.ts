@@ -85,7 +85,7 @@ test('no node takes over without a majority of the Sentinels @costly', async () 
   `);
 });
 
-test('no question is offered while another one is open', async () => {
+test('no question is offered while another one is open @costly', async () => {
   const { ask } = perform(PARTITION);
   const lesson = await proposeLesson(ask);
   const offered = await offerQuestions(ask, lesson, 0);

@@ -19,7 +19,7 @@ import { HERE, DEFAULT_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 const ELECTED = 5;
 const CLOSED = { code: 'stopped', text: '' };
 
-test('clicking a dot opens exactly that run, and a closed host produces no more dots', async () => {
+test('clicking a dot opens exactly that run, and a closed host produces no more dots @costly', async () => {
   const { player } = new LessonBench();
   await player.open(TAKEOVER, ELECTED, 42);
   const runs: OtherRun[] = [];

@@ -65,7 +65,7 @@ test('the step about MOVED shows the redirect, with a slot that D now owns @cost
   expect(summary.nodes[range?.owner ?? -1]?.name).toBe('D');
 });
 
-test('the step about choosing a replica shows priorities and offsets, until one press continues', async () => {
+test('the step about choosing a replica shows priorities and offsets, until one press continues @costly', async () => {
   const { model, player, at } = await openStep(WHO_DECIDES, 'best priority');
   for (const name of ['A/1', 'A/2'])
     expect(saidBy(model, name).join()).toMatch(/priority 100, offset \d/);

@@ -49,7 +49,7 @@ async function played(lesson: Lesson): Promise<LessonBench> {
   return bench;
 }
 
-test('the proposal tells a partition from the calm state to the lost write', async () => {
+test('the proposal tells a partition from the calm state to the lost write @costly', async () => {
   const lesson = await proposeLesson(perform(storyOf(TWO_SITES.world, TWO_SITES.script, 20)).ask);
 
   expect(await captionsOf(lesson)).toMatchInlineSnapshot(`
@@ -70,12 +70,15 @@ test('the proposal tells a partition from the calm state to the lost write', asy
 test.each([
   ['B', 'name'],
   ['D', 'key:6'],
-])('of two failovers, the proposal follows %s, to which the author wrote', async (node, key) => {
-  const script = ['10 isolate site 2', `10.1 ${node}> SET ${key} Grace`, '16 heal'];
-  const { steps } = await proposeLesson(perform(storyOf(TWO_SITES.world, script, 20)).ask);
+])(
+  'of two failovers, the proposal follows %s, to which the author wrote @costly',
+  async (node, key) => {
+    const script = ['10 isolate site 2', `10.1 ${node}> SET ${key} Grace`, '16 heal'];
+    const { steps } = await proposeLesson(perform(storyOf(TWO_SITES.world, script, 20)).ask);
 
-  expect(steps.find(({ moment }) => moment?.kind === 'promotion')?.moment?.subject).toBe(node);
-});
+    expect(steps.find(({ moment }) => moment?.kind === 'promotion')?.moment?.subject).toBe(node);
+  },
+);
 
 test('the outcome of a run is its loss, or a quiet time after a partition without a failover @costly', async () => {
   const outcomeOf = async (timeout: string) => {
@@ -119,7 +122,7 @@ test('a run without inputs gives one step', async () => {
   `);
 });
 
-test('the proposal repeats the story on a branch that has an action of its own', async () => {
+test('the proposal repeats the story on a branch that has an action of its own @costly', async () => {
   const { bench, ask } = perform(storyOf(QUICK_CLUSTER, ['5 pause C'], 12));
   bench.get('run.again', { atUs: 4e6, inputs: KILL.inputs });
   bench.get('transport.seek', { atUs: 12e6 });
@@ -145,7 +148,7 @@ test('a caption hides a password, in the command that sets it and in a later rep
   expect(captions).not.toContain('tangerine');
 });
 
-test('a step stops at its moment plus its offset, also from an address and after an experiment', async () => {
+test('a step stops at its moment plus its offset, also from an address and after an experiment @costly', async () => {
   const lesson = lessonOf(
     [KILL],
     [at('start', '', {}, 4e6), at('fail', 'B', {}, 1_234), at('promotion', 'B')],
@@ -166,7 +169,7 @@ test('a step stops at its moment plus its offset, also from an address and after
   expect(bench.get('run.moments', null).at(-1)?.kind).toBe('fail');
 });
 
-test('an idle period takes a second of playback, and shifts no input', async () => {
+test('an idle period takes a second of playback, and shifts no input @costly', async () => {
   const story = storyOf({ kind: 'plain', workload: { clients: 0 } }, ['600 kill A'], 601);
 
   const { bench, played: ways } = await played(
@@ -196,7 +199,7 @@ test.each([
   },
 );
 
-test('a moment that now happens after the end of the recording is still found', async () => {
+test('a moment that now happens after the end of the recording is still found @costly', async () => {
   const { player } = await played(
     lessonOf([{ ...KILL, atUs: 5e6, setup: { ...KILL.setup, seed: 7 } }], [at('promotion', 'B')]),
   );
@@ -204,7 +207,7 @@ test('a moment that now happens after the end of the recording is still found', 
   expect(textOf(player.state)).toBe('B/1 is promoted to master in place of B.');
 });
 
-test('a step says that its moment no longer happens, judges no answer, and the lesson goes on', async () => {
+test('a step says that its moment no longer happens, judges no answer, and the lesson goes on @costly', async () => {
   const options = [true, false].map((isTrue) => ({ text: TEXT, isTrue }));
   const lesson = lessonOf(
     [KILL],
@@ -223,7 +226,7 @@ test('a step says that its moment no longer happens, judges no answer, and the l
   expect(isAtEnd(player.state as LessonState)).toBe(true);
 });
 
-test('homework on a recorded lesson is judged, and another seed is not offered', async () => {
+test('homework on a recorded lesson is judged, and another seed is not offered @costly', async () => {
   const options = [false, true].map((isTrue) => ({ text: TEXT, isTrue }));
   const asking = at('fault', 'B', { prediction: { question: TEXT, options } });
   const lesson = lessonOf([KILL], [asking, at('promotion', 'B', { reveals: true })]);
@@ -234,7 +237,7 @@ test('homework on a recorded lesson is judged, and another seed is not offered',
   expect(canRepeat((await played(lesson)).player.state as LessonState)).toBe(false);
 });
 
-test('a scripted lesson can stop at a moment', async () => {
+test('a scripted lesson can stop at a moment @costly', async () => {
   const steps = [{ text: TEXT }, at('fail', 'B')];
   const lesson = {
     name: 'mine',
@@ -251,7 +254,7 @@ test('a scripted lesson can stop at a moment', async () => {
   expect(player.state?.facts.summary.nowUs).toBe(player.state?.moment?.atUs);
 });
 
-test('no caption names the successor or shows a placeholder while a question is asked twice', async () => {
+test('no caption names the successor or shows a placeholder while a question is asked twice @costly', async () => {
   const options = [true, false].map((isTrue) => ({ text: TEXT, isTrue }));
   const prediction = { question: TEXT, options };
   const lesson = lessonOf(

@@ -27,7 +27,7 @@ function stateOf({ player }: LessonBench) {
   return player.state;
 }
 
-test('a prediction can be rerun with another seed, and the user can return to the first run', async () => {
+test('a prediction can be rerun with another seed, and the user can return to the first run @costly', async () => {
   const bench = await openAt(ELECTED);
   const own = stateOf(bench);
   const ownUs = own.facts.summary.nowUs;

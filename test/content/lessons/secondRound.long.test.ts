@@ -85,7 +85,7 @@ async function playToEnd(player: LessonBench['player'], option: number): Promise
   throw new Error('the lesson is not open');
 }
 
-test('two questions about one run are repeated in two rounds', async () => {
+test('two questions about one run are repeated in two rounds @costly', async () => {
   const { player } = new LessonBench();
   await player.open(GROW, 0, 42);
   const { missed, correctOptions } = await playToEnd(player, 0);
@@ -103,7 +103,7 @@ test.each([
   [HOW_MANY, 1, 0],
   [QUORUM, 0, 1],
 ])(
-  'a repeated question ends with its answer, and the lesson can be replayed: %#',
+  'a repeated question ends with its answer, and the lesson can be replayed: %# @costly',
   async (lesson, wrong, right) => {
     const { player } = new LessonBench();
     const play = (option: number): Promise<LessonState> => playToEnd(player, option);

@@ -21,7 +21,7 @@ async function solved(lesson: Lesson) {
 
 const kindsIn = ({ events }: Pick<RunFacts, 'events'>) => events.map(({ kind }) => kind);
 
-test('Valkey elects sooner than Redis, and keeps the data of a master that returns empty', async () => {
+test('Valkey elects sooner than Redis, and keeps the data of a master that returns empty @costly', async () => {
   const { at, later } = await solved(SAME_FAILURE);
   const {
     lastFailoverOutageS: outage,

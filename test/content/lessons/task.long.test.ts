@@ -23,7 +23,7 @@ test('any command that reaches the goal advances the lesson, and no other', asyn
   expect(player.state?.facts.replies.at(-1)?.text).toContain('Oslo');
 });
 
-test('the recap shows each answer beside the outcome of its own run', async () => {
+test('the recap shows each answer beside the outcome of its own run @costly', async () => {
   const end = await new LessonBench().solve(REPLICA_TAKEOVER);
 
   expect(

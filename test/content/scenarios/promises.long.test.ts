@@ -52,7 +52,7 @@ function seatsAt(atS: number, variant = 0) {
   );
 }
 
-test('the split brain shows both buyers of the seat, and later the buyer whose write was lost', () => {
+test('the split brain shows both buyers of the seat, and later the buyer whose write was lost @costly', () => {
   const bob = { key: 'seat:7', value: 'Bob' };
 
   expect(seatsAt(17)).toMatchObject([{ key: 'seat:7', value: 'Ann' }, bob]);

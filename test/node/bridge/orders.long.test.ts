@@ -242,7 +242,7 @@ test('a link can be cut again after healing, and one heal undoes a duplicate cut
   expect(await bench.order('STATUS')).not.toContain('fault');
 });
 
-test('a loading node reports that it is loading, and accepts control commands meanwhile', async () => {
+test('a loading node reports that it is loading, and accepts control commands meanwhile @costly', async () => {
   const bench = await start({ replicas: 0, nodes: 1, config: { 'enable-debug-command': 'yes' } });
   const program = await bench.connect(0);
   expect(await asked(program, 'DEBUG POPULATE 300000\r\n')).toBe(OK);

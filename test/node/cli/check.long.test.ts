@@ -18,7 +18,7 @@ const LOG = `1:S 03 Mar 2026 09:00:01.000 * Connecting to MASTER 10.0.0.1:6379
 1:S 03 Mar 2026 09:00:02.000 # Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair
 `;
 
-test('a safe cluster has no findings, and each failure has its downtime', async () => {
+test('a safe cluster has no findings, and each failure has its downtime @costly', async () => {
   const folder = folderOf({ 'nodes.conf': SPREAD, 'redis.conf': FAST, 'README.md': SPREAD });
 
   const report = await runCheck([folder], {});

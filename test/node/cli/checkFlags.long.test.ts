@@ -117,7 +117,7 @@ test.each([
   ['too-few-replicas/carts', ['carts']],
   ['too-few-replicas', ['orders', 'carts']],
   ['too-few-replicas/cart,too-few', []],
-])('--ignore %s accepts the findings of %j', async (ignore, names) => {
+])('--ignore %s accepts the findings of %j @costly', async (ignore, names) => {
   const report = await runCheck([folderOf({ 'compose.yml': TWO_SERVERS })], { ignore });
 
   expect(idsOf(report.accepted)).toEqual(names.map((name) => `too-few-replicas/${name}`));

@@ -132,7 +132,7 @@ describe('a purpose', () => {
     });
   });
 
-  test('in a file with several deployments must name one', async () => {
+  test('in a file with several deployments must name one @costly', async () => {
     const comments = '# slotscope-purpose development/db\n# slotscope-purpose cache\n';
 
     const { deployments, findings } = await check(comments + SINGLE + service('queue', ''));
@@ -158,7 +158,7 @@ describe('a purpose', () => {
   });
 });
 
-test('--fail-on incomplete fails on what was not understood, until it is accepted', async () => {
+test('--fail-on incomplete fails on what was not understood, until it is accepted @costly', async () => {
   const text = `# slotscope-purpose development\n${SINGLE.replace('restart:', 'restat: no, restart:')}`;
 
   const [open, accepted] = [await check(text), await check(text, { ignore: 'unknown-key' })];
@@ -215,7 +215,7 @@ spec: { redis: { ${redis} } }`;
   });
 });
 
-test('values that fit no chart are refused with advice that makes them readable', async () => {
+test('values that fit no chart are refused with advice that makes them readable @costly', async () => {
   await expect(check('auth: { enabled: false }')).rejects.toThrow(
     /--chart .*valkey\/valkey.*helm template/,
   );

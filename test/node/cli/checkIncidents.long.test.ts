@@ -32,7 +32,7 @@ async function check({ sentinels }: World) {
   return { findings, kinds: findings.map(({ id }) => id.split('/')[0]) };
 }
 
-test('the advised resets end the double listing of a replica', async () => {
+test('the advised resets end the double listing of a replica @costly', async () => {
   const { world } = await listReplicaTwice();
 
   const { findings, kinds } = await check(world);

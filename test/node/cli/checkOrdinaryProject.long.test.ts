@@ -61,7 +61,7 @@ test.each<readonly [string, Files]>([
 
 /** Redis 7.0.15 exits with "Bad directive or wrong number of arguments" for each of these. */
 test.each(['', '# A comment\n', '\r\n'])(
-  'a byte-order mark before %j is an error',
+  'a byte-order mark before %j is an error @costly',
   async (start) => {
     const conf = `\uFEFF${start}port 7000\nmin-replicas-to-write 1\nappendonly yes\n`;
     for (const files of [{ 'r.conf': conf }, { 'r.conf': conf, 'compose.yml': MOUNTING }]) {

@@ -66,7 +66,7 @@ test('every input has an answer and a report', () => {
   expect(new Set(readdirSync(FOLDER))).toEqual(new Set([...names, 'expected.json', 'models.txt']));
 });
 
-test('every input is read as its recorded deployments, without a simulation', async () => {
+test('every input is read as its recorded deployments, without a simulation @costly', async () => {
   const models: string[] = [];
   for (const input of INPUTS) {
     const { text, faults } = await modelOf(input).catch((thrown) => refusalOf(input, thrown));

@@ -97,7 +97,7 @@ test('refused commands become assumptions, and other nodes are contacted only on
   expect(isComplete).toBe(false);
 });
 
-test('a node that has reached maxclients is an error, and its own address is refused', async () => {
+test('a node that has reached maxclients is an error, and its own address is refused @costly', async () => {
   const full = createServer((socket) => {
     socket.on('error', () => {}).end('-ERR max number of clients reached\r\n');
     socket.resume();
@@ -126,21 +126,24 @@ test.each([
   [1, DENIED, `*6\r\n$-1\r\n${'*0\r\n'.repeat(5)}`, 'SLAVEOF'],
   [1, DENIED, DENIED, undefined],
   [0, UNKNOWN, UNKNOWN, undefined],
-])('with %i Sentinels, the replies %j and %j show the renamed command %s', async (...row) => {
-  const [sentinels, config, command, renamed] = row;
-  const replies: Record<string, string> = {
-    INFO: bulk('redis_version:7.0.15\r\nredis_mode:standalone\r\nrole:master\r\n'),
-    CONFIG: config,
-    COMMAND: command,
-    PUBSUB: `*2\r\n${bulk('__sentinel__:hello')}:${sentinels}\r\n`,
-  };
-  const { port } = await mockServer((line) => replies[line.split(' ')[0]!.toUpperCase()]);
+])(
+  'with %i Sentinels, the replies %j and %j show the renamed command %s @costly',
+  async (...row) => {
+    const [sentinels, config, command, renamed] = row;
+    const replies: Record<string, string> = {
+      INFO: bulk('redis_version:7.0.15\r\nredis_mode:standalone\r\nrole:master\r\n'),
+      CONFIG: config,
+      COMMAND: command,
+      PUBSUB: `*2\r\n${bulk('__sentinel__:hello')}:${sentinels}\r\n`,
+    };
+    const { port } = await mockServer((line) => replies[line.split(' ')[0]!.toUpperCase()]);
 
-  const { findings } = await runCheck([`redis://127.0.0.1:${port}`], {});
+    const { findings } = await runCheck([`redis://127.0.0.1:${port}`], {});
 
-  const found = findings.find(({ id }) => id === 'unknown-renamed/commands');
-  expect(found && /: (\w+)\.$/.exec(found.title)?.[1]).toBe(renamed);
-});
+    const found = findings.find(({ id }) => id === 'unknown-renamed/commands');
+    expect(found && /: (\w+)\.$/.exec(found.title)?.[1]).toBe(renamed);
+  },
+);
 
 test.each<[string, Answer, string]>([
   ['is silent', () => undefined, 'did not answer within 0.1 s'],

@@ -109,7 +109,7 @@ test.each<[name: string, files: Record<string, string>, untested: string]>([
   expect(reportText(report)).toContain(`because it did not test ${untested}.`);
 });
 
-test('a result that an unknown image could change is a warning with its condition', async () => {
+test('a result that an unknown image could change is a warning with its condition @costly', async () => {
   const files = { 'compose.yaml': CACHE + CUSTOM };
   const findingIn = async (flags: Record<string, string>) => {
     const { findings } = await runCheck([folderOf(files)], flags);

@@ -27,7 +27,7 @@ function composeOf(master: string, replica: string, flags = ''): string {
 const kindsIn = ({ findings }: CheckReport): readonly string[] =>
   findings.map(({ id }) => id.split('/')[0]!).filter((kind) => /version|upgrade|sync/.test(kind));
 
-test('a linked replica that is older than its master is linked in the twin, and can be upgraded', async () => {
+test('a linked replica that is older than its master is linked in the twin, and can be upgraded @costly', async () => {
   const report = await checkPair('redis:8.8.0', 'redis:7.0.15', 'redis-8.8');
 
   expect(report.deployment?.nodes).toMatchObject([
@@ -39,7 +39,7 @@ test('a linked replica that is older than its master is linked in the twin, and 
   expect(reportText(report)).toContain('Redis 8.8 + Redis 7.0 without automatic failover');
 });
 
-test('images with different RDB formats are an error, although one server simulates both', async () => {
+test('images with different RDB formats are an error, although one server simulates both @costly', async () => {
   const report = await runCheck([composeOf('redis:8.8', 'redis:8.6')], {});
 
   expect(report.findings).toContainEqual(
@@ -47,7 +47,7 @@ test('images with different RDB formats are an error, although one server simula
   );
 });
 
-test('a release that is simulated as the target still needs the upgrade, with an unknown rollback', async () => {
+test('a release that is simulated as the target still needs the upgrade, with an unknown rollback @costly', async () => {
   const report = await checkPair('redis:8.2.1', 'redis:8.2.1', 'redis-8.8');
 
   expect(report.upgrades[0]?.steps.map(({ canRollBack }) => canRollBack)).toEqual([true, null]);
@@ -55,7 +55,7 @@ test('a release that is simulated as the target still needs the upgrade, with an
   expect(reportText(report)).toContain('Redis 8.2.1 cannot load the snapshots of Redis 8.8');
 });
 
-test('a replica whose version is unknown is not taken to be upgraded already', async () => {
+test('a replica whose version is unknown is not taken to be upgraded already @costly', async () => {
   const folder = folderOf({ 'a.txt': masterInfo('redis:8.8.0') });
 
   const report = await runCheck([folder], { 'upgrade-to': 'redis-8.8' });
@@ -71,7 +71,7 @@ test('a downgrade to an older RDB format fails', async () => {
   expect(kindsIn(report)).toContain('upgrade-unsafe');
 });
 
-test('a master that loses its data in a restart has no runbook', async () => {
+test('a master that loses its data in a restart has no runbook @costly', async () => {
   const folder = composeOf('redis:7.0', 'redis:7.0', "--save ''");
 
   const { upgrades } = await runCheck([folder], { 'upgrade-to': 'valkey' });
@@ -90,7 +90,7 @@ test.for([
   [`${CLUSTER}; server redis-8.8`, 'valkey-9.1', 'cannotStart,invalidAddresses'],
   [`${CLUSTER}; server valkey-9.1`, 'redis-8.8', 'cannotStart,invalidAddresses'],
   [`${SENTINEL}; server redis-8.8`, 'redis-7.0', 'cannotStart,emptiedReplicas'],
-] as const)('no order is safe from "%s" to %s', ([settings, to, risks]) => {
+] as const)('no order is safe from "%s" to %s @costly', ([settings, to, risks]) => {
   const { verdict, obstacles } = rehearsed(settings, to);
 
   expect([verdict, obstacles.map(({ risk }) => risk?.id).join()]).toEqual(['failed', risks]);

@@ -31,7 +31,7 @@ spec:
 const kindsIn = ({ findings }: CheckReport): readonly string[] =>
   findings.map(({ id }) => id.split('/')[0]!).filter((kind) => /version|upgrade/.test(kind));
 
-test('a pinned chart runs its own image, and the report says if that is not known', async () => {
+test('a pinned chart runs its own image, and the report says if that is not known @costly', async () => {
   const [pinned, later] = [await check(bitnami('19.0.1')), await check(bitnami('99.0.0'))];
 
   expect(pinned.deployment).toMatchObject({ versions: ['Redis 7.2'], server: 'redis-7.2' });

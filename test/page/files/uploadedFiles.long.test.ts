@@ -22,7 +22,7 @@ test('a packed folder holds its files, without those that macOS adds', async () 
   ]);
 });
 
-test('a corrupt archive is left as it is, and an oversized one is not read to its end', async () => {
+test('a corrupt archive is left as it is, and an oversized one is not read to its end @costly', async () => {
   const [damaged] = await readUpload(new File([gzipSync(bytes(DUMP)).subarray(0, 15)], 'a.gz'));
   const [long] = await readUpload(new File([gzipSync(Buffer.alloc(100_000_000))], 'b.gz'));
 

@@ -24,7 +24,7 @@ test.each([
   expect(times).toEqual([...new Set(times)].toSorted((a, b) => b - a));
 });
 
-test('steps that arrive during a step back end where they would one after the other', () => {
+test('steps that arrive during a step back end where they would one after the other @costly', () => {
   const setup = setupOf({ name: 'steps', world: { kind: 'replication', replicas: 1 } });
   const [patient, hasty] = [new HostBench(engineApi), new HostBench(engineApi)];
   for (const bench of [patient, hasty]) bench.get('run.open', { setup, inputs: [], atUs: 9e6 });

@@ -21,7 +21,7 @@ function withCluster(): Lab {
   return lab;
 }
 
-test('the default run states its limits, and leaves the real keys on the replica', () => {
+test('the default run states its limits, and leaves the real keys on the replica @costly', () => {
   const lab = withReplica();
   const output = lab.type('redis-benchmark -q', 12);
 

@@ -58,7 +58,7 @@ function findWrongCopies(bytes: readonly number[], copies: readonly string[]): r
   );
 }
 
-test('pipes, files and redis-cli keep any bytes', async () => {
+test('pipes, files and redis-cli keep any bytes @costly', async () => {
   await fc.assert(
     fc.property(BYTES, (bytes) => {
       expect(findWrongCopies(bytes, COPIES)).toEqual([]);

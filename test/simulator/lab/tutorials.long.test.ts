@@ -77,7 +77,7 @@ test.each(sampleOf(SERVER_NAMES, 1))(
   },
 );
 
-test('a master and its replica join a cluster, and get slots from every master', () => {
+test('a master and its replica join a cluster, and get slots from every master @costly', () => {
   const lab = createCluster();
   startClusterNodes(lab, 7006, 7007);
   lab.type('redis-cli --cluster add-node 127.0.0.1:7006 127.0.0.1:7000', 5);

@@ -47,7 +47,7 @@ test.each(ARGUMENTS)('console.log prints what Node prints: %s', (args) => {
   expect(logInSandbox(args)).toBe(logInNode(args));
 });
 
-test('console.log prints random values as Node does', async () => {
+test('console.log prints random values as Node does @costly', async () => {
   await fc.assert(
     fc.property(
       fc.anything({ maxDepth: 4, withBigInt: true, withMap: true, withSet: true }),

@@ -68,7 +68,7 @@ describe('after two failovers under Sentinel', () => {
     expect(whyFalse({ ...replaced, master: first, winner: second }, run)).toBeNull();
   });
 
-  test('a restart does not lose the writes that were lost before it', () => {
+  test('a restart does not lose the writes that were lost before it @costly', () => {
     const { run } = twoFailovers();
     run.give({ type: 'link.heal', fault: 'all' });
     const { most: lost } = run.runTo(33 * SECOND_US).writes.count('lost');

@@ -50,20 +50,23 @@ test.each([
     'temporary',
     'the reply to LPOP on line 3 was lost',
   ],
-])('the search finds %s, and its run shows the violation', async (_, source, first, text) => {
-  const search = await searchHere(setupOf(source));
-  const { inputs = [], atUs = 0, outcome, application } = findDecidingTrial(search) ?? {};
-  expect([search.trials[0]?.outcome, outcome]).toEqual([first, 'broken']);
-  expect(describeSearch(englishWords(), search)[1]).toContain(text);
-  const { summary } = new HostBench(engineApi).get('run.open', {
-    setup: search.setup,
-    inputs,
-    atUs,
-  });
-  expect(summary.application?.violations).toEqual(application?.violations);
-});
+])(
+  'the search finds %s, and its run shows the violation @costly',
+  async (_, source, first, text) => {
+    const search = await searchHere(setupOf(source));
+    const { inputs = [], atUs = 0, outcome, application } = findDecidingTrial(search) ?? {};
+    expect([search.trials[0]?.outcome, outcome]).toEqual([first, 'broken']);
+    expect(describeSearch(englishWords(), search)[1]).toContain(text);
+    const { summary } = new HostBench(engineApi).get('run.open', {
+      setup: search.setup,
+      inputs,
+      atUs,
+    });
+    expect(summary.application?.violations).toEqual(application?.violations);
+  },
+);
 
-test('a resent command is reported beside the verdict, unless the options prevent it', async () => {
+test('a resent command is reported beside the verdict, unless the options prevent it @costly', async () => {
   const program = (options: string): string => `const client = new (require('ioredis'))(${options});
     async function request(_, { number }) { record('n', await client.incr('k' + number)); }
     function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'twice', one); }`;
@@ -141,7 +144,7 @@ test.each([
   expect(describeSearch(englishWords(), search).join(' ')).toMatch(text);
 });
 
-test('a program that retries a cross-slot MULTI is reported before its first run is finished', async () => {
+test('a program that retries a cross-slot MULTI is reported before its first run is finished @costly', async () => {
   const source = `async function request(redis) {
       for (let tries = 0; tries < 30; tries++)
         try { return await redis.multi().incr('a').incr('b').exec(); } catch { await sleep(1000); }

@@ -85,7 +85,7 @@ test("external clients' keys are counted: promoting an empty replica leaves the 
   ]);
 });
 
-test("a master that restarts as a replica of its replica: external clients' keys are kept", () => {
+test("a master that restarts as a replica of its replica: external clients' keys are kept @costly", () => {
   const sentinels = { count: 3, quorum: 2, downAfterMs: 2_000 };
   const bench = new LiveBench({ mode: 'sentinel', replicas: 2, sentinels }, { hasHistory: true });
   const program = bench.connect();

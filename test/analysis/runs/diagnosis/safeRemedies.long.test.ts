@@ -62,7 +62,7 @@ test.each([
   ['redis-7.0', 3, { first: { kind: 'meet' }, second: { kind: 'reattach' } }],
   ['redis-8.8', 4, { kind: 'meet' }],
 ] as const)(
-  '%s, %i masters at new addresses: the remedy leaves no replica without a link',
+  '%s, %i masters at new addresses: the remedy leaves no replica without a link @costly',
   (server, masters, remedy) => {
     const setup = idle(cluster({ appendonly: 'yes' }, 1, masters), server);
     const nodes = [...setup.processes.keys()];
@@ -116,7 +116,7 @@ test('a manual failover of a master without slots times out, and only TAKEOVER w
   expect(helping.map(({ inputs }) => linesOf(inputs))).toEqual([['3: CLUSTER FAILOVER TAKEOVER']]);
 });
 
-test('CONFIG SET is undone with the previous value, not with the default', () => {
+test('CONFIG SET is undone with the previous value, not with the default @costly', () => {
   const setup = idle({ ...plain(1), config: { ...plain(1).config, maxmemory: '1gb' } });
   const known = last(incident(setup, 8, at(5, typed(0, 'CONFIG SET maxmemory 1'))));
   expect(linesOf(recommendedRemedy(known)?.inputs)).toEqual(['0: CONFIG SET maxmemory 1073741824']);

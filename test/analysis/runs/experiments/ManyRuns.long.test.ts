@@ -47,7 +47,7 @@ function stoppedAfter(plans: number): Workers & { played: number } {
   return workers;
 }
 
-test('the two-site timeout question picks a value and gives a reason against each other value', async () => {
+test('the two-site timeout question picks a value and gives a reason against each other value @costly', async () => {
   const question = builtInQuestion('timeout', DEFAULT_CLUSTER, []);
 
   const experiment = await answered({ ...question, cases: question.cases.slice(0, 2), seeds: 4 });
@@ -68,11 +68,14 @@ test.each([
   ['safety', [3]],
   ['sentinels', [2]],
   ['fsync', [1]],
-] as const)('the built-in question about %s has the expected answer', async (topic, holding) => {
-  const { many } = await answered({ ...builtInQuestion(topic, DEFAULT_CLUSTER, []), seeds: 1 });
+] as const)(
+  'the built-in question about %s has the expected answer @costly',
+  async (topic, holding) => {
+    const { many } = await answered({ ...builtInQuestion(topic, DEFAULT_CLUSTER, []), seeds: 1 });
 
-  expect(checkRequirements(many).holding).toEqual(holding);
-});
+    expect(checkRequirements(many).holding).toEqual(holding);
+  },
+);
 
 test('a stopped experiment resumes where it was and gives the same metrics @costly', async () => {
   const own = { seeds: 3, choices: ['', 'hz 20'] };
@@ -86,7 +89,7 @@ test('a stopped experiment resumes where it was and gives the same metrics @cost
   expect(runRows(experiment.many)).toEqual(runRows((await answered(own)).many));
 });
 
-test('a requirement is met when exactly its percentage of runs satisfies it', async () => {
+test('a requirement is met when exactly its percentage of runs satisfies it @costly', async () => {
   const { many } = await answered({ seeds: 4 });
   const third = many.values(0, 0, 'longestOutageS').toSorted((a, b) => a - b)[2] ?? 0;
   const requirements = [75, 76].map((percent) => ({

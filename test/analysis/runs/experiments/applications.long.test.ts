@@ -15,7 +15,7 @@ import { answered, caseOf, questionOf, valueOf } from '../../../support/manyRuns
 
 const NO_VIOLATION = [{ metric: 'violations', atMost: 0, percent: 100, case: null }] as const;
 
-test('an experiment compares the violations of two programs', async () => {
+test('an experiment compares the violations of two programs @costly', async () => {
   const experiment = await answered({
     settings: 'mode sentinel',
     choices: ['application sale-decr', 'application sale-wait; application-rate 5'],

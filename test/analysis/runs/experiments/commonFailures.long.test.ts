@@ -89,7 +89,7 @@ test('a master without persistence fails over if it stays down, and loses its wr
   expect(restarted.worst.lost).toBeGreaterThan(100);
 });
 
-test('no restart is offered if an operator carries it out', async () => {
+test('no restart is offered if an operator carries it out @costly', async () => {
   const run = await sample('opstree-cluster-no-volume.yaml');
 
   expect(

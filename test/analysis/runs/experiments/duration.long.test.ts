@@ -57,7 +57,7 @@ test('writes that the repair discards count as lost', async () => {
   expect(run.atRisk).toBe(0);
 });
 
-test('a dot opens the same run at its longest outage, and its timeline has its failures', async () => {
+test('a dot opens the same run at its longest outage, and its timeline has its failures @costly', async () => {
   const { many } = await answered(RANDOM);
   const { metrics } = many.played(0, 0)[0] ?? missing();
   const { setup, inputs, faultUs } = many.runOf(0, 0, 1) ?? missing();
@@ -76,7 +76,7 @@ test('a dot opens the same run at its longest outage, and its timeline has its f
     expect(outages.some((outage) => outage[0] <= fromUs && outage[1] >= toUs)).toBe(true);
 });
 
-test('a long plan reports its progress through all its runs', () => {
+test('a long plan reports its progress through all its runs @costly', () => {
   const question = questionOf({
     settings: 'duration 1 min; rate 1000',
     cases: [caseOf(), caseOf()],

@@ -52,7 +52,7 @@ describe('runs without recovery', () => {
       timeouts,
     );
 
-  test('a client with commandTimeout does not recover from a frozen master', async () => {
+  test('a client with commandTimeout does not recover from a frozen master @costly', async () => {
     const source = `import Redis from 'ioredis';
       async function start() {
         const client = new Redis({ commandTimeout: 2000 });
@@ -65,7 +65,7 @@ describe('runs without recovery', () => {
     expect(many.values(0, 0, 'longestOutageS')).toEqual([Infinity]);
   });
 
-  test('every export says so if no run recovers, and none has a length for the outage', async () => {
+  test('every export says so if no run recovers, and none has a length for the outage @costly', async () => {
     const experiment = await answered(lostShard('longestOutageS'));
     const headline = 'The clients did not recover in any of the 6 runs.';
     const [names = [], ...rows] = csvOf(runRows(experiment.many))
@@ -104,7 +104,7 @@ describe('runs without recovery', () => {
     expect(answerText(experiment)).toContain(`(no recovery in ${counts[1]} of 6 runs)`);
   });
 
-  test('a count that grows until the run is stopped gives no trend', async () => {
+  test('a count that grows until the run is stopped gives no trend @costly', async () => {
     expect(describeAnswer(englishWords(), await answered(lostShard('failedCommands')))).toEqual([
       'The clients did not recover in any of the 6 runs.',
       'In those runs, the number of client errors covers only the time until the run was stopped.',

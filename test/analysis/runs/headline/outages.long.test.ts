@@ -26,7 +26,7 @@ function stepsOf(run: ObservedRun, fromMs: number): readonly string[] {
 }
 
 describe('a failover', () => {
-  test('in a cluster has its steps in the second sentence', () => {
+  test('in a cluster has its steps in the second sentence @costly', () => {
     const run = new ObservedRun().to(5_000).kill(0);
 
     expect(textOf(run.to(6_200))).toBe(
@@ -35,13 +35,13 @@ describe('a failover', () => {
     expect(stepsOf(run, 6_220)).toEqual(['timeoutDown', 'agreement', 'schedule', 'delay']);
   });
 
-  test('under Sentinel has its steps in the second sentence', () => {
+  test('under Sentinel has its steps in the second sentence @costly', () => {
     const run = new ObservedRun(SENTINEL).to(12_000).kill(0);
 
     expect(stepsOf(run, 12_020)).toEqual(['timeoutDown', 'quorum', 'electing', 'promoting']);
   });
 
-  test('keeps its shard as the subject until the outage has ended', () => {
+  test('keeps its shard as the subject until the outage has ended @costly', () => {
     const run = new ObservedRun().to(5_000).kill(0);
     run.until(({ failovers }) => failovers[0]?.outcome === 'won', 6_000);
 
@@ -157,7 +157,7 @@ describe('an outage', () => {
     );
   });
 
-  test('of clients with a fixed address hides behind no finished failover', () => {
+  test('of clients with a fixed address hides behind no finished failover @costly', () => {
     expect(textOf(scenarioRun('splitWriters', 34))).toMatch(
       /^\d+ acknowledged writes were lost, .* A rejects writes/,
     );

@@ -131,7 +131,7 @@ test.each<WorldInput>([
   expect(giveInput(world, input)).toMatchObject({ error: { code: 'input.notInLab' } });
 });
 
-test('observing a lab does not change it', () => {
+test('observing a lab does not change it @costly', () => {
   const steps = WALKS['sentinel'] ?? [];
   const observed = play([]);
   for (const step of steps) openPage(workspace.session, play([step], observed), 0);

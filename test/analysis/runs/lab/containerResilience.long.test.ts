@@ -87,15 +87,18 @@ test.each([
   ['', '--appendonly yes', 'passed'],
   ['--restart always', '', 'failed'],
   ['--restart always', '--appendonly yes', 'passed'],
-])('the restarts of containers with "%s" and "%s" have a result', (options, flags, verdict) => {
-  const sentinels = ['s1', 's2', 's3'].map(runSentinel);
+])(
+  'the restarts of containers with "%s" and "%s" have a result @costly',
+  (options, flags, verdict) => {
+    const sentinels = ['s1', 's2', 's3'].map(runSentinel);
 
-  const { restarts } = resilienceOf(
-    play([startServers(options, flags), 5, sentinels.join('\n'), 20]),
-  );
+    const { restarts } = resilienceOf(
+      play([startServers(options, flags), 5, sentinels.join('\n'), 20]),
+    );
 
-  expect(restarts?.results).toMatchObject([
-    { kind: 'crash', verdict },
-    { kind: 'crashReplica', verdict: 'passed' },
-  ]);
-});
+    expect(restarts?.results).toMatchObject([
+      { kind: 'crash', verdict },
+      { kind: 'crashReplica', verdict: 'passed' },
+    ]);
+  },
+);

@@ -73,7 +73,7 @@ test('an invalid claim is rejected with the reason', () => {
   });
 });
 
-test('each segment plays for its given screen time, and then the run continues as before', () => {
+test('each segment plays for its given screen time, and then the run continues as before @costly', () => {
   const legs = [
     { untilUs: FAULT_US + 1_600, seconds: 8 },
     { untilUs: FAULT_US + 16 * S, seconds: 4 },
@@ -90,7 +90,7 @@ test('each segment plays for its given screen time, and then the run continues a
   expect(transport()).toMatchObject({ speed: 1, legsLeft: 0, playing: true });
 });
 
-test('pausing keeps the remaining segments, and choosing a speed discards them', () => {
+test('pausing keeps the remaining segments, and choosing a speed discards them @costly', () => {
   const legs = [{ untilUs: FAULT_US + 1_000, seconds: 10 }];
   bench.get('transport.glide', { legs, stops: true });
   bench.wait(5_000);

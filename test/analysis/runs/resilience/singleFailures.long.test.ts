@@ -52,7 +52,7 @@ test('a new cluster first gets time to sync its replicas, and then survives ever
   expect(felt[0]?.events?.some(({ kind }) => kind === 'failover.won')).toBe(true);
 });
 
-test('losing a machine with two of three masters stops all writes', () => {
+test('losing a machine with two of three masters stops all writes @costly', () => {
   const [worst, second] = surveyed(placed(cluster(), [0, 0, 2, 3, 4, 5])).risks;
   expect(worst).toMatchObject({
     place: { kind: 'machine', name: '10.0.0.1', nodes: [0, 1], masters: [0, 1] },
@@ -63,7 +63,7 @@ test('losing a machine with two of three masters stops all writes', () => {
   expect(second?.unserved).toBe(0);
 });
 
-test('losing a master with its only replica affects only its slots when full coverage is not required', () => {
+test('losing a master with its only replica affects only its slots when full coverage is not required @costly', () => {
   const setup = cluster({ 'cluster-require-full-coverage': 'no' });
   const [worst] = surveyed(placed(setup, [0, 1, 2, 0, 4, 5])).risks;
   expect(worst).toMatchObject({ place: { nodes: [0, 3], masters: [0] }, unserved: 5_461 });

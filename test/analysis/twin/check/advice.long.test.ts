@@ -87,7 +87,7 @@ test('the first Compose format gets no deploy key', async () => {
   expect(resize(old, { masters: 1, replicas: 1, sentinels: 3 })).toBeNull();
 });
 
-test('a quorum that a script computes is fixed in the files, and not only by a command', async () => {
+test('a quorum that a script computes is fixed in the files, and not only by a command @costly', async () => {
   const script = String.raw`q=4; printf 'sentinel resolve-hostnames yes\nsentinel monitor m main 6379 %s\n' $$q > /s.conf; redis-sentinel /s.conf`;
   const { findings, deployment } = await check({
     'compose.yaml': `services:

@@ -51,7 +51,7 @@ test('the same deployment with a known name keeps its tested fix', async () => {
   expect(reportText(report)).toContain('Tested: ');
 });
 
-test('a Service of the first master is named once, and the failover is not called tested', async () => {
+test('a Service of the first master is named once, and the failover is not called tested @costly', async () => {
   const external = service('shop', { app: 'main' }, { type: 'NodePort' });
   const report = await reportOn('all.yaml', manifests('shop', [external]));
 

@@ -74,7 +74,7 @@ describe('--cluster fix', () => {
     expect(await reportOn(text)).toMatch(/Do not run (?:redis-cli )?--cluster fix/);
   });
 
-  test('gives way to MIGRATE and SETSLOT for a migration that both nodes report', async () => {
+  test('gives way to MIGRATE and SETSLOT for a migration that both nodes report @costly', async () => {
     const report = await reportOn(`${importing}\n${viewOf(0, [], `[3300->-${B}]`)}`);
 
     expect(report).toMatch(

@@ -141,7 +141,7 @@ test('the named files of several machines are not merged', async () => {
   expect(report).toMatchObject({ errors: [], sizes: [6] });
 });
 
-test('Sentinels on several Docker hosts that announce no address are reported', async () => {
+test('Sentinels on several Docker hosts that announce no address are reported @costly', async () => {
   const files = Object.entries(threeMachines(true)).map(([name, text]) => [
     name,
     text.replace(/sentinel\s+announce-ip\s+[\d.]+/, ''),
@@ -247,7 +247,7 @@ test.each([
   [3, '--cluster-announce-ip 10.0.0.#', 'are assumed to form one cluster'],
   [3, '', 'do not say whether their nodes form one cluster or several'],
 ])(
-  'three files with %i cluster nodes and the options "%s" %s',
+  'three files with %i cluster nodes and the options "%s" %s @costly',
   async (count, options, sentence) => {
     const files = [1, 2, 3].map((at) => {
       const nodes = [7000, 7001, 7002].slice(0, count).map((port) => {

@@ -81,7 +81,7 @@ test.each([
   expect(await codesIn(beside(service))).toEqual(codes);
 });
 
-test('a deployment with an unknown image has conditional results until that finding is accepted', async () => {
+test('a deployment with an unknown image has conditional results until that finding is accepted @costly', async () => {
   const folder = folderOf(beside('image: example/store, command: /w/s.conf --sentinel'));
 
   const open = await runCheck([folder], {});

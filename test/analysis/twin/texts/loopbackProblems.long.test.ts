@@ -44,7 +44,7 @@ test('the loopback address is no machine whose failure gives an error', async ()
   expect(findings![0]?.fix).toContain('cluster-announce-ip');
 });
 
-test('the results that do not depend on that address remain', async () => {
+test('the results that do not depend on that address remain @costly', async () => {
   const list = nodesText('a', { ...at('10.3.0.1', 'ad'), ...local('bce'), f: null });
   const { findings } = await checkText(list);
 

@@ -44,11 +44,14 @@ describe.each(Object.entries(DESIGNS))('%s', (name, { pass, fail }) => {
   const hasTraffic = lesson.world.serverSize === 'small';
   const seeds = hasTraffic ? 1 : FEW_SEEDS;
 
-  test.each(sampleOf([...pass.entries()], 1))('design %i passes: %j', async (at, changes) => {
-    const verdict = await playDesign(lesson, changes, seeds);
-    expect(missedGoals(verdict)).toEqual([]);
-    expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
-  });
+  test.each(sampleOf([...pass.entries()], 1))(
+    'design %i passes: %j @costly',
+    async (at, changes) => {
+      const verdict = await playDesign(lesson, changes, seeds);
+      expect(missedGoals(verdict)).toEqual([]);
+      expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
+    },
+  );
 
   test.each(hasTraffic ? sampleOf(fail, 1) : fail)(
     '%j misses the goals %j',

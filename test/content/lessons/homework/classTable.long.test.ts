@@ -89,7 +89,7 @@ const summaryOf = ({ rows }: ClassTable): readonly string[] =>
     ].join(' '),
   );
 
-test('the replay decides what is solved, whatever a result claims', async () => {
+test('the replay decides what is solved, whatever a result claims @costly', async () => {
   const table = await tableOf(
     from('Ada', [quiz(0), crash('Ada', 0)]),
     from('Bob', [quiz(0, { choices: { 1: 0 } }), crash('Bob', 1)]),

@@ -77,7 +77,7 @@ test('a step that the run never reaches is reported', async () => {
   expect([states.length, missed]).toEqual([1, 1]);
 });
 
-test('the lesson of a range begins and ends with the range, and stops at its promotion', async () => {
+test('the lesson of a range begins and ends with the range, and stops at its promotion @costly', async () => {
   const moments = new LessonBench().bench.get('run.moments', RUN);
   const promotionUs = moments.find(({ kind }) => kind === 'promotion')?.atUs ?? NaN;
   const timeUs = fc.integer({ min: 0, max: RUN.atUs });

@@ -28,7 +28,7 @@ function changePassword(bench: IncidentBench, node: number, dropsSentinels = tru
   send(bench, node, 'AUTH first', 'CONFIG SET requirepass second', ...kills);
 }
 
-test('replicas with another password are named, and can be promoted after the remedy', async () => {
+test('replicas with another password are named, and can be promoted after the remedy @costly', async () => {
   const bench = withPassword();
   send(bench, 0, 'AUTH first', 'SET order paid');
   for (const node of [1, 2]) changePassword(bench, node);
@@ -129,7 +129,7 @@ test('an endless function is not executed for ever, and FUNCTION KILL is recomme
   expect(bench.skip(10).cli(2, 'SET a 1')).toBe('+OK\r\n');
 });
 
-test('a script that has written is not advised to be killed', async () => {
+test('a script that has written is not advised to be killed @costly', async () => {
   const bench = new IncidentBench(BUSY_CLUSTER);
   sendWords(bench, 2, ['EVAL', "redis.call('set', KEYS[1], 1) while true do end", '1', 'a']);
 

@@ -17,7 +17,7 @@ function write(bench: IncidentBench, count: number, keyOf: (at: number) => strin
   return errors;
 }
 
-test('a full master gets more memory, which lasts at the rate of its writes, and no failover', async () => {
+test('a full master gets more memory, which lasts at the rate of its writes, and no failover @costly', async () => {
   const config = { maxmemory: '3mb', 'maxmemory-policy': 'volatile-lru' };
   const bench = new IncidentBench({ ...WITH_SENTINELS, replicas: 1, config });
   expect(write(bench, 600, (at) => `a${at}`, 3_000)).toBeGreaterThan(100);

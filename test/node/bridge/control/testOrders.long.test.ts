@@ -76,7 +76,7 @@ describe('LOST', () => {
     expect(lost()).toEqual([['SET b 2', 'emptyRestart']]);
   });
 
-  test('counts the writes that are too old to be listed', () => {
+  test('counts the writes that are too old to be listed @costly', () => {
     const { bench, order, json } = controlled();
     const program = bench.connect();
     const value = 'x'.repeat(2 ** 20);

@@ -21,7 +21,7 @@ function fakeTimers(): void {
   onTestFinished(() => void vi.useRealTimers());
 }
 
-test('a manual clock moves only for fast-forwards, writes and commands that wait', async () => {
+test('a manual clock moves only for fast-forwards, writes and commands that wait @costly', async () => {
   const world = await kept(startServer({ clock: 'manual', replicas: 1, fastForward: true }));
   const [master, replica] = world.nodes.map((node) => plainClient(node)) as [Redis, Redis];
   const startMs = await timeOf(world);

@@ -100,7 +100,7 @@ describe.for(SERVER_NAMES)('a cluster of %s with a password', (server) => {
   });
 });
 
-test('rebalance gives a new master its share, and reset removes the added nodes', async () => {
+test('rebalance gives a new master its share, and reset removes the added nodes @costly', async () => {
   const world = await kept(startCluster({ ...MANUAL, replicas: 0 }));
   await world.rebalance();
   const master = await world.addNode();

@@ -153,7 +153,7 @@ function countCompared(halts: Iterable<RecordedRun>): number {
 }
 
 describe('no served span overlaps an outage, a startup or an unsafe write', () => {
-  test('in random runs', () => {
+  test('in random runs @costly', () => {
     const compared = [1, 2, 3, 4].map((seed) => {
       const run = drawFaultedCluster(seed);
       const moments = run.inputs.slice(0, 6).map(({ atUs }) => atUs + 3 * SECOND_US);

@@ -99,7 +99,7 @@ test('a run whose first events were dropped continues from the state in a frame'
   expect(history.losses.waves).toEqual([]);
 });
 
-test("the history built from a run's trace matches its frames", () => {
+test("the history built from a run's trace matches its frames @costly", () => {
   const { made } = new TracedLargeCluster(15);
   const setup = { ...made.setup, config: { ...made.setup.config, ...QUICK } };
   const [from, to] = [made.site(3), [...made.site(1), ...made.site(2)]];

@@ -80,7 +80,7 @@ test.each([
   expect(await resultOf(ISOLATED, settings)).toMatch(result);
 });
 
-test('a change replaces the value that was set during the run', async () => {
+test('a change replaces the value that was set during the run @costly', async () => {
   const { setup, inputs } = runOf(['5 kill A'], SENTINEL);
   const slid = { atUs: 1_000_000, input: { type: 'timeout.set', timeoutMs: 6_000 } } as const;
   const run = { setup, inputs: [slid, ...inputs] };
@@ -122,7 +122,7 @@ function shownAt(run: PairedRun, atS: number): RunSummary {
   return finish(playRun(engineApi, run, atS * 1e6)).end.summarize();
 }
 
-test('a loss that is still growing has the figure of the page, and is not called stable', async () => {
+test('a loss that is still growing has the figure of the page, and is not called stable @costly', async () => {
   const run = splitBrainOf([]);
   const shown = shownAt(run, 75);
   const listed = await repeatOriginal(new Repeater(run, new SideHost()), shown);

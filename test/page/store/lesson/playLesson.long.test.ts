@@ -180,7 +180,7 @@ test('returning to a lesson restores the step with its answers and actions', asy
   expect(workspace.session.state.setup?.scenario).toBe('lesson-takeover');
 });
 
-test('"what if two die?" is answered by the run alone, and the lesson waits at its step', async () => {
+test('"what if two die?" is answered by the run alone, and the lesson waits at its step @costly', async () => {
   await open(SCRIPTED, 2);
   const shownUs = stateOf()?.facts.summary.nowUs;
   await giveInput(workspace.session, { type: 'node.kill', node: B });
@@ -245,7 +245,7 @@ test('a step with only a question starts a show of hands before anything happens
 });
 
 test.each(['transport.glide', 'run.ahead', 'run.again', 'transport.seek'])(
-  'a lesson goes on after %s was refused',
+  'a lesson goes on after %s was refused @costly',
   async (name) => {
     await open('takeover', 1);
     host.refused.add(name);

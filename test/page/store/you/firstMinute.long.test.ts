@@ -139,7 +139,7 @@ describe('a visitor who does something else', () => {
     expect(await pressUntil('lost')).toBe('noReplica send_crash unreplicated read lost=(nil)');
   });
 
-  test('can continue after killing the majority', async () => {
+  test('can continue after killing the majority @costly', async () => {
     await press();
     await giveTogether(
       workspace.session,

@@ -96,7 +96,7 @@ function confirmWith(group: readonly number[], choices: readonly InstanceSide[])
   return confirmProposal(workspace.session);
 }
 
-test('the same sides give the same inputs in every control, and the engine puts the clients there', async () => {
+test('the same sides give the same inputs in every control, and the engine puts the clients there @costly', async () => {
   await fc.assert(
     fc.asyncProperty(SETTINGS, GROUP, fc.option(CHOICES), async (settings, group, choices) => {
       const run = scriptedRun(settings, [], 0.01);

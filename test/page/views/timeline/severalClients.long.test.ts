@@ -45,7 +45,7 @@ test('the player has a row for each side, and only the old master’s side has t
   expect(requests[1]?.spans.at(-1)?.labels).toContain('accepted by A/1');
 });
 
-test('a heal after a minute leaves the timeline on the phases', () => {
+test('a heal after a minute leaves the timeline on the phases @costly', () => {
   const run = isolated().to(65_000).give({ type: 'link.heal', fault: 'all' }).to(80_000);
   const { startUs = 0, endUs = 0, view } = timelineOf(run).framed ?? {};
 

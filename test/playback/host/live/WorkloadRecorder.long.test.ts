@@ -24,7 +24,7 @@ test('only the first commands of a very busy second are recorded', () => {
   expect(recorder.isRecording(1_000_000)).toBe(true);
 });
 
-test('a long run keeps as many of the latest commands as a replay accepts', () => {
+test('a long run keeps as many of the latest commands as a replay accepts @costly', () => {
   const recorder = new WorkloadRecorder(0);
   for (let i = 0; i < 150_000; i++) recorder.add([sent(i, 'GET', `k${i}`)]);
   const { text, commands } = recorder.write();
@@ -35,7 +35,7 @@ test('a long run keeps as many of the latest commands as a replay accepts', () =
   expect(parseReplay(text).ok).toBe(true);
 });
 
-test('long values do not pile up, and the file stays within what a replay takes', () => {
+test('long values do not pile up, and the file stays within what a replay takes @costly', () => {
   const recorder = new WorkloadRecorder(0);
   for (let i = 0; i < 200; i++) recorder.add([sent(i, 'SET', 'k', '\0'.repeat(20_000))]);
   recorder.add([sent(200, 'SET', 'k', 'x'.repeat(100_000))]);

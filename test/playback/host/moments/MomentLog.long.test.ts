@@ -92,7 +92,7 @@ test('an election that is lost promotes no replica, and is not listed for ever',
   expect(moments).not.toContain('promotion A');
 });
 
-test('one action on many nodes is one moment, and each failed master has its own', () => {
+test('one action on many nodes is one moment, and each failed master has its own @costly', () => {
   const bench = openAt('masters 40; replicas 1; rate 50', [], 5 * S);
   bench.get(
     'input.giveAll',

@@ -111,7 +111,7 @@ test.each([
   expect(played.application.instances[0]?.channels).toEqual([name]);
 });
 
-test('a worker is limited for each wake-up and second, and not for its lifetime', () => {
+test('a worker is limited for each wake-up and second, and not for its lifetime @costly', () => {
   const steady = start("for (;;) { await redis.incr('n'); await sleep(1); }");
   expect(steady.application).toMatchObject({ phase: 'running', error: null });
   expect(steady.world.application?.steps.length).toBeGreaterThan(1_500);

@@ -75,7 +75,7 @@ test('a key created after FLUSHALL inherits neither the TTL nor the position of 
   expect(server.command('GET', '{a}1')).toBe('v');
 });
 
-test('an expiry cycle that timed out ends when nothing is left to expire', () => {
+test('an expiry cycle that timed out ends when nothing is left to expire @costly', () => {
   const server = oneServer({ machine: 'recorded' });
   const { expiry } = server.server.keyspace;
   for (let round = 1; round <= 2; round++) {

@@ -4,7 +4,7 @@ import { ApplicationRun, applicationSetup } from '../../../support/ApplicationRu
 const SOURCE =
   "const request = (redis) => redis.incr('n'); async function finalCheck(history, redis) { history.expect(await redis.set('n', 0)); }";
 
-test('finishing undoes every fault, starts no request, and keeps the unmatched step faults', () => {
+test('finishing undoes every fault, starts no request, and keeps the unmatched step faults @costly', () => {
   const run = new ApplicationRun(applicationSetup(SOURCE, 'mode sentinel', 2, 2));
   run.play(
     'DISK A FULL',

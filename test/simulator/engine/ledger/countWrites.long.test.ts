@@ -83,7 +83,7 @@ test.each([
   ['cluster', 'replicas 0; save 5 1'],
   ['cluster', 'replicas 1'],
   ['sentinel', 'replicas 2'],
-] as const)('incremental counts are exact during power cuts: %s, %s', (mode, settings) => {
+] as const)('incremental counts are exact during power cuts: %s, %s @costly', (mode, settings) => {
   cutPowerInTurn(mode, settings, (world) =>
     expect(countWrites(world).chunks).toEqual(countAfresh(world).chunks),
   );

@@ -25,7 +25,7 @@ function move(c: TestCluster, from: number, to: number): void {
   expect(text).toContain('Moving slot');
 }
 
-test('all writes to keys that migrate and migrate back are safe', () => {
+test('all writes to keys that migrate and migrate back are safe @costly', () => {
   const c = healthyCluster({ replicasPerMaster: 1 });
   c.input({ type: 'workload.set', workload: WORKLOAD });
   c.run(2_000);

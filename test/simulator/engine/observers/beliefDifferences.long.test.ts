@@ -66,7 +66,7 @@ test('lists that lie beyond the first 65,536 words are found', () => {
   expect(differencesOf(packed, nodes, 399)).toEqual(differencesIn(matrix.slice(-nodes), 399));
 });
 
-test('a large frame encodes every pair, in a size that grows with the disagreement', () => {
+test('a large frame encodes every pair, in a size that grows with the disagreement @costly', () => {
   const run = new ObservedRun({ topology: { masters: 33 }, workload: { clients: 0 } }).to(4_000);
   const nodes = 66;
   expect(beliefsOf(run.world)).toHaveLength(nodes * 3);

@@ -24,7 +24,7 @@ function causesWithin(bench: IncidentBench, ms: number): readonly string[] {
 const SATURATED = { code: 'slowCommands', severity: 'error' };
 
 describe('a saturated node', () => {
-  test('is named with KEYS, until the clients stop', () => {
+  test('is named with KEYS, until the clients stop @costly', () => {
     const bench = new IncidentBench({ ...CLUSTER, ...DEBUGGABLE });
     bench.cli(0, 'DEBUG POPULATE 20000 k 10');
 
@@ -58,7 +58,7 @@ describe('a saturated node', () => {
     expect(bench.skip(500).words.causes).toContainEqual(expect.objectContaining(SATURATED));
   });
 
-  test('is named when ordinary commands are too many', () => {
+  test('is named when ordinary commands are too many @costly', () => {
     const workload = { clients: 50, ratePerSecond: 200_000 };
     const topology = { mode: 'standalone', masters: 1, replicasPerMaster: 0 } as const;
     const run = new ObservedRun({ workload, topology, config: { 'cluster-enabled': 'no' } });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Servers } from '../../../support/replicationPair.ts';
 
-test('[RP57] a master that is loading is asked again by the next cron', () => {
+test('[RP57] a master that is loading is asked again by the next cron @costly', () => {
   const s = new Servers({ config: { save: '3600 1', 'enable-debug-command': 'yes' } });
   s.ask(0, 'DEBUG POPULATE 200000 key 100');
   s.follow(1, 0);

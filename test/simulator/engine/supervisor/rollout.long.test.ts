@@ -116,7 +116,7 @@ test('[SU16] a rollout that waits for convergence pauses if a master cannot hand
 
 const DETACHED = `${K8S}; volume ephemeral; pod-address ip; start-role replica; readiness sync every 1 s`;
 
-test('[SU14] only an operator attaches the pods that start without a master', () => {
+test('[SU14] only an operator attaches the pods that start without a master @costly', () => {
   const play = (operator: string): SupervisedRun =>
     new SupervisedRun(`mode sentinel; ${DETACHED}; ${operator}`)
       .do('rolling restart by role with failover')

@@ -40,7 +40,7 @@ test('random failures bring a day, the availability and a light workload, and ta
 });
 
 test.each(['', 'mode sentinel', 'mode replication', 'replicas 0', 'sites 3'])(
-  'every metric and every offered factor gives a valid question for "%s"',
+  'every metric and every offered factor gives a valid question for "%s" @costly',
   (settings) => {
     const plot = plotOf(settings);
     const cases = [WITHOUT_FAULT, ...listRecurringCases(plot.setup)];

@@ -48,7 +48,7 @@ test.each([
   expect(plot ? factorsOf(plotOfRun(run, plot))[0]?.setting : undefined).toBe(expected?.[1]);
 });
 
-test('a run’s sliders become settings, so that they cannot override a factor', async () => {
+test('a run’s sliders become settings, so that they cannot override a factor @costly', async () => {
   const run = runOf([
     '3 A> -c SET user:1 x',
     `4 set ${TIMEOUT} 3000 on all nodes`,

@@ -85,7 +85,7 @@ describe('experiments with a known answer', () => {
     expect(Number(writes)).toBeLessThan(6);
   });
 
-  test('too few seeds give no finding, and writes at risk are not called safe', async () => {
+  test('too few seeds give no finding, and writes at risk are not called safe @costly', async () => {
     const own = { settings: 'rate 30; reads 0', seeds: 2 };
     const faults = ['0 delay replication by 50 s', '1 cut A from all and clients'];
 

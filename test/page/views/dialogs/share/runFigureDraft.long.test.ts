@@ -40,7 +40,7 @@ test('the figure of one shard’s failover begins with only that shard', async (
 test.each([
   ['a cluster without a fault', { ...RUN, inputs: [], atUs: 3_000_000 }, ['slotCalculator']],
   ['a Sentinel failover', { ...RUN, setup: expandSetup(SENTINEL_SETUP) }, []],
-])('each picture of %s plays to its end, and fits a phone', async (_, run, others) => {
+])('each picture of %s plays to its end, and fits a phone @costly', async (_, run, others) => {
   await prepareCards('en');
   const source = await sourceOf(run);
   const pictures = listPictures(source);

@@ -39,13 +39,18 @@ test.each([
   ['priority', '3 A/2> CONFIG SET replica-priority 5'],
   ['offset', '9 delay replication to A/1 by 2 s'],
   ['runId', '3 A> PING'],
-])('the replica that ranks first by its %s is the one that is promoted', (criterion, line) => {
-  const run = play([line, '12 kill A']);
-  const moments = Array.from({ length: 100 }, (_, at) => look(run.runTo(13e6 + at * 40_000)));
-  const elected = moments.find(({ states }) => states[3] === 'current')!.view!;
-  const progress = moments.map(({ states }) => states.lastIndexOf('done'));
+])(
+  'the replica that ranks first by its %s is the one that is promoted @costly',
+  (criterion, line) => {
+    const run = play([line, '12 kill A']);
+    const moments = Array.from({ length: 100 }, (_, at) => look(run.runTo(13e6 + at * 40_000)));
+    const elected = moments.find(({ states }) => states[3] === 'current')!.view!;
+    const progress = moments.map(({ states }) => states.lastIndexOf('done'));
 
-  expect(progress).toEqual(progress.toSorted((a, b) => a - b));
-  expect([elected.promoted, elected.decidedBy]).toEqual([-1, criterion]);
-  expect(run.now.dataNodes.filter((node) => run.now.isMaster(node))).toEqual([elected.ranking[0]]);
-});
+    expect(progress).toEqual(progress.toSorted((a, b) => a - b));
+    expect([elected.promoted, elected.decidedBy]).toEqual([-1, criterion]);
+    expect(run.now.dataNodes.filter((node) => run.now.isMaster(node))).toEqual([
+      elected.ranking[0],
+    ]);
+  },
+);

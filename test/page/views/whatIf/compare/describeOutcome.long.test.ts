@@ -134,7 +134,7 @@ test.each([1, 2, 3])(
   },
 );
 
-test('a change of the outage that another seed could also produce is not presented as a finding', async () => {
+test('a change of the outage that another seed could also produce is not presented as a finding @costly', async () => {
   const texts = await Promise.all(
     [1, 2, 3].map((seed) => headlineOf(pairOf(runOf(['5 kill A'], LIGHT, seed), 'replicas 2'))),
   );

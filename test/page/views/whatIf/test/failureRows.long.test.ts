@@ -62,7 +62,7 @@ function rowsOf(tested: Test): readonly string[] {
   );
 }
 
-test('a machine with the whole last shard leads, and its fix helps', async () => {
+test('a machine with the whole last shard leads, and its fix helps @costly', async () => {
   const tested = await testOf(nodeList([1, 2, 3], [2, 1, 3]), 'nodes.txt', ['machinePartition@2']);
 
   expect(await headlineOf(tested)).toMatch(
@@ -127,7 +127,7 @@ const UNSAVED = `services:
     command: redis-server --save "" --replicaof master 6379
 `;
 
-test('a harmful restart gets a row, in which the fix of its finding helps', async () => {
+test('a harmful restart gets a row, in which the fix of its finding helps @costly', async () => {
   const tested = await testOf(UNSAVED, 'compose.yml');
 
   expect(await headlineOf(tested)).toMatch(/^If master is killed and restarts.* all unsaved data/);

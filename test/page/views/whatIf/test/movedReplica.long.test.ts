@@ -18,7 +18,7 @@ const t = translatorFor('en');
 const MASTER = 2;
 const REPLICA = 5;
 
-test('moving C/1 restores writes after the loss of the machine, and adds a loss to its partition', async () => {
+test('moving C/1 restores writes after the loss of the machine, and adds a loss to its partition @costly', async () => {
   const { setup } = runOf([], 'rate 60');
   const replica = { ...setup.processes[REPLICA]!, host: setup.processes[MASTER]!.host };
   const shared = { ...setup, processes: setup.processes.with(REPLICA, replica) };
