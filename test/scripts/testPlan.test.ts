@@ -99,7 +99,7 @@ describe('the suites', () => {
     expect(plans.map(({ isSelection }) => isSelection)).toEqual([false, true, true]);
   });
 
-  it('keep the tests of the releases and of past bugs in the gate', () => {
+  it('keep the tests of the releases and of the package in the gate', () => {
     const promises = listTestFiles().filter(
       (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
     );
